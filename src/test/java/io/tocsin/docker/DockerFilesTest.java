@@ -181,12 +181,26 @@ class DockerFilesTest {
         Path compose = InstalledProgram.find("docker-compose");
         Path file = Files.createDirectories(folder.resolve("docker")).resolve("compose.yaml");
         Files.copy(Compose.FILE, file);
+        Path key = Files.copy(Path.of("docker/compose.key.yaml"), file.resolveSibling("compose.override.yaml"));
+        assertThat(configuration(compose, "-f", file.toString())).doesNotContain("KEY_FILE: /run/secrets/members_key");
+        assertThat(configuration(compose, "-f", file.toString(), "-f", key.toString())
+                        .lines())
+                .filteredOn(
+                        line -> line.matches(".*(HAZELCAST__KEY_FILE: /run/secrets/|source: )(members_key|slack_url)"))
+                .as("each member has the variable, and the secret beside its others")
+                .hasSize(9);
+    }
+
+    private String configuration(Path compose, String... files) throws Exception {
         File output = folder.resolve("said").toFile();
-        Process process = new ProcessBuilder(compose.toString(), "-f", file.toString(), "config", "--quiet")
+        Process process = new ProcessBuilder(Stream.of(List.of(compose.toString()), List.of(files), List.of("config"))
+                        .flatMap(List::stream)
+                        .toList())
                 .redirectErrorStream(true)
                 .redirectOutput(output)
                 .start();
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(process.exitValue()).as(Files.readString(output.toPath())).isZero();
+        return Files.readString(output.toPath());
     }
 }

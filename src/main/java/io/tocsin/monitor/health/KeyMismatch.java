@@ -31,6 +31,11 @@ final class KeyMismatch {
         this.members = members;
     }
 
+    /** Ends the alert from before a restart, which is how a member gets the right key. */
+    void start() {
+        publish();
+    }
+
     /** Which members have which key; null if the keys keep nobody apart. */
     String problem() {
         return problem;
@@ -58,10 +63,11 @@ final class KeyMismatch {
         if (found != null) {
             LOG.error(LogFamily.FAILURE, "❌ {}", found);
         }
-        vertx.eventBus()
-                .publish(
-                        Address.PROBLEM,
-                        new JsonObject().put("subject", SUBJECT).put("problem", found),
-                        Address.LOCAL);
+        publish();
+    }
+
+    private void publish() {
+        JsonObject report = new JsonObject().put("subject", SUBJECT).put("problem", problem);
+        vertx.eventBus().publish(Address.PROBLEM, report, Address.LOCAL);
     }
 }

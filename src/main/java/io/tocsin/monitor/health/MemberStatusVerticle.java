@@ -81,6 +81,7 @@ public final class MemberStatusVerticle extends VerticleBase {
     public Future<?> start() {
         splits = new SplitBrainDetector(vertx.eventBus(), clock);
         keys = new KeyMismatch(vertx, members);
+        keys.start();
         Gauge.builder("tocsin_members_strangers", splits, all -> all.found().size())
                 .description("Processes that use the same store but are not members")
                 .register(registry);

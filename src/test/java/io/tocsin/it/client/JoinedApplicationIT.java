@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Slow;
 import io.tocsin.bench.process.MemberGroup;
+import io.tocsin.client.MemberKey;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.ProcessAppliance;
 import io.tocsin.it.SampleMessages;
@@ -13,6 +14,7 @@ import io.tocsin.it.TestDuration;
 import io.tocsin.store.PostgresServer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -72,6 +74,15 @@ class JoinedApplicationIT {
             awaitSameAlerts(shop, tocsin, 2);
             assertThat(lines(shop, "resolved ")).hasSize(1);
             shop.terminate();
+
+            Path key = Files.writeString(
+                    folder.resolve("members.pem"), MemberKey.generate().fileText());
+            try (ShopProcess keyed = ShopProcess.built(folder, jar, tocsin.address(), key.toString())) {
+                awaitOutput(keyed, tocsin.address() + " has no key, while this process has one");
+                tocsin.terminate();
+                tocsin.set("hazelcast.key_file=" + key).start();
+                awaitSameAlerts(keyed, tocsin, 2);
+            }
         }
     }
 

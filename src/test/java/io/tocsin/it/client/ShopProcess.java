@@ -59,14 +59,19 @@ final class ShopProcess extends ChildProcess {
 
     /** Starts the example with the client jar; compiles it into the folder first, unless an earlier one did so. */
     static ShopProcess example(Path folder, int member) {
+        return example(folder, "127.0.0.1:" + member);
+    }
+
+    /** The same for members that are separated by commas, and with the file of their key if they have one. */
+    static ShopProcess example(Path folder, String members, String... key) {
         TestClassPath libraries = LIBRARIES.and(PackagedJar.PROJECT.resolve("target/tocsin-client.jar"));
         List<String> program = compiled(PROJECT, libraries, folder.resolve("shop-classes"));
-        return new ShopProcess(folder, FreePorts.free(), program, "127.0.0.1:" + member);
+        return new ShopProcess(folder, FreePorts.free(), program, members, key);
     }
 
     /** Starts the example as Maven has built it, for members that are separated by commas. */
-    static ShopProcess built(Path folder, Path jar, String members) {
-        return new ShopProcess(folder, FreePorts.free(), List.of("-jar", jar.toString()), members);
+    static ShopProcess built(Path folder, Path jar, String members, String... key) {
+        return new ShopProcess(folder, FreePorts.free(), List.of("-jar", jar.toString()), members, key);
     }
 
     /** Starts the application without classes of Tocsin, as a {@code lite} or a {@code data} member. */
