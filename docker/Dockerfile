@@ -30,7 +30,7 @@ RUN ln -s /opt/tocsin/tocsin /usr/local/bin/tocsin \
 # briefly unpacks a library, and /tmp may forbid running it.
 ENV TOCSIN_JAVA_OPTS="-XX:MaxRAMPercentage=70 -XX:-UsePerfData -Djna.tmpdir=/var/lib/tocsin"
 VOLUME /var/lib/tocsin
-# 5701 (Hazelcast) and 5702 (the event bus) are not exposed, because any process that reaches them can join.
+# 5701 (Hazelcast) and 5702 (the event bus) are not exposed, because without a key any process that reaches them can join.
 EXPOSE 8626
 # The id is numeric for Kubernetes' runAsNonRoot, and above those that hosts give their users.
 USER 10001:10001

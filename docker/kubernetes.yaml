@@ -49,7 +49,7 @@ spec:
   podSelector: {matchLabels: {app: tocsin}}
   policyTypes: [Ingress]
   ingress:
-  # Hazelcast and the event bus have no password, so only members may connect
+  # only members may connect: without hazelcast.key_file, whoever reaches these ports can join
   - from: [{podSelector: {matchLabels: {app: tocsin}}}]
     ports: [{port: 5701}, {port: 5702}]
   # the API needs an account, and Prometheus and the Ingress are in other namespaces

@@ -8,6 +8,7 @@ import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -32,6 +33,14 @@ public final class Client {
                     .onAlert(alert -> System.out.println(alert.getString("state") + " " + alert.getString("message")))
                     .join();
         }
+    }
+
+    static TocsinClient joinWithKey() {
+        TocsinClient tocsin = TocsinClient.builder("10.0.0.1:5701")
+                .keyFile(Path.of("secrets/members.pem"))
+                .onAlert(alert -> System.out.println(alert.getString("state") + " " + alert.getString("message")))
+                .join();
+        return tocsin;
     }
 
     static void listen(Vertx vertx) {
