@@ -3,6 +3,7 @@ package io.tocsin.it.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.docs.CodeBlocks;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.HttpCaller;
@@ -19,6 +20,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Verticles of users in whole members, beginning with that of the guide. */
+@Slow
 class OwnVerticleIT {
     private static final Path GUIDE = Path.of("docs/guides/own-verticle.md");
     private static final Path EXAMPLE = Path.of("docs/examples/tickets/TicketVerticle.java");
@@ -172,21 +176,27 @@ class OwnVerticleIT {
         await().until(() ->
                 both.stream().allMatch(one -> one.run("status").out().contains("2 ready")));
 
-        // a subscription takes a moment to be known on the other member
-        int[] round = {0};
-        await().until(() -> {
-            unhealthy(both.get(0).http(), "c" + ++round[0]);
-            return IntStream.rangeClosed(1, round[0])
-                    .anyMatch(earlier ->
-                            wide.stream().allMatch(one -> times(one, "c" + earlier + " is unhealthy") > 0));
-        });
-        unhealthy(both.get(1).http(), "db");
-        await().until(() -> wide.stream().allMatch(one -> times(one, "db is unhealthy") > 0));
-        await().untilAsserted(() -> assertThat(local)
-                .filteredOn(one -> times(one, "db is unhealthy") > 0)
-                .hasSize(1));
+        // a subscription takes a moment to be known on the other member, and a change of the owner publishes an alert
+        // again
+        List<String> sent = new ArrayList<>();
+        Predicate<String> seenByAll = text -> wide.stream().allMatch(one -> times(one, text) > 0);
+        Predicate<String> seenOnce =
+                text -> local.stream().filter(one -> times(one, text) > 0).count() == 1;
+        String proof = await().until(
+                        () -> {
+                            unhealthy(both.get(0).http(), "c" + sent.size());
+                            sent.add("c" + sent.size() + " is unhealthy");
+                            // a later alert shows that a second local consumer would have had this one by now
+                            return IntStream.range(1, sent.size())
+                                    .filter(later -> seenByAll.test(sent.get(later)))
+                                    .mapToObj(later -> sent.get(later - 1))
+                                    .filter(seenByAll.and(seenOnce))
+                                    .findFirst();
+                        },
+                        Optional::isPresent)
+                .orElseThrow();
 
-        int owner = times(local.get(0), "db is unhealthy") > 0 ? 0 : 1;
+        int owner = times(local.get(0), proof) > 0 ? 0 : 1;
         both.get(owner).stop();
         await().untilAsserted(() -> {
             unhealthy(both.get(1 - owner).http(), "cache");
