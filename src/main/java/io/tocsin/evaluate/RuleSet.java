@@ -239,8 +239,8 @@ public final class RuleSet implements AutoCloseable {
     }
 
     /**
-     * Loads a folder after an edit of these rules, as {@link #loadWithoutDrafts} does. Only the DRL that has changed is
-     * parsed and compiled again. Close both rule sets, in any order.
+     * Loads a folder after an edit of these rules, as {@link #loadWithoutDrafts} does. If only tables have changed, the DRL is not
+     * parsed or compiled again. Close both rule sets, in any order.
      *
      * @throws RuleProblems with all errors of all files but drafts
      */
@@ -279,8 +279,8 @@ public final class RuleSet implements AutoCloseable {
         problems.addAll(files.errors());
         Map<String, String> drl = files.compilable();
         CompiledRules compiled = drl.isEmpty() ? null : CompiledRules.of(drl);
-        if (compiled != null && !compiled.result().errors().isEmpty()) {
-            problems.addAll(CompileErrors.locate(files, compiled.result()));
+        if (compiled != null && compiled.result().container() == null) {
+            problems.addAll(CompileErrors.locate(files, compiled.result().errors()));
         }
         if (problems.isEmpty()
                 && files.compilableRules().isEmpty()
@@ -547,7 +547,7 @@ public final class RuleSet implements AutoCloseable {
         }
     }
 
-    /** Frees the networks, unless another rule set with the same DRL shares them. Close all sessions before. */
+    /** Frees the compiled classes, unless another rule set with the same DRL shares them. Close all sessions before. */
     @Override
     public void close() {
         if (!closed.getAndSet(true)) {
@@ -579,13 +579,17 @@ public final class RuleSet implements AutoCloseable {
         private static WhyNot compile(RuleRef row, String drl) {
             RuleFiles files = new RuleFiles(Map.of("row.drl", HEADER + drl));
             RuleCompiler.Result compiled = RuleCompiler.compileUncached(files.compilable());
-            if (!compiled.errors().isEmpty()) {
-                throw new IllegalStateException("the rules of a row do not compile: " + compiled.errors());
+            try {
+                if (compiled.container() == null) {
+                    throw new IllegalStateException("the rules of a row do not compile: " + compiled.errors());
+                }
+                List<RuleElement> elements = RuleElement.of(files.rules().get(row.name())).stream()
+                        .map(element -> new RuleElement(element.text(), row.line()))
+                        .toList();
+                return new WhyNot(RuleCompiler.rules(compiled).get(row.name()), elements, row.line(), false);
+            } finally {
+                RuleCompiler.discard(compiled);
             }
-            List<RuleElement> elements = RuleElement.of(files.rules().get(row.name())).stream()
-                    .map(element -> new RuleElement(element.text(), row.line()))
-                    .toList();
-            return new WhyNot(RuleCompiler.rules(compiled).get(row.name()), elements, row.line(), false);
         }
     }
 }

@@ -37,9 +37,9 @@ public final class CompileErrors {
      * The errors with their places. What uses a function that does not compile is not examined.
      *
      * @param files the files that were compiled
-     * @param result what the compiler made of all files together
+     * @param errors the errors of all files together
      */
-    public static List<RuleProblem> locate(RuleFiles files, RuleCompiler.Result result) {
+    public static List<RuleProblem> locate(RuleFiles files, List<RuleCompiler.Error> errors) {
         CompileErrors located = new CompileErrors(files);
         Map<RuleInfo, List<RuleCompiler.Error>> failed = located.isolate(files.compilableFunctions());
         Set<String> broken =
@@ -52,21 +52,15 @@ public final class CompileErrors {
             }
         });
         located.isolate(files.compilableRules().stream()
-                        .filter(rule -> !result.reused().contains(rule.ref().name()))
                         .filter(rule -> Collections.disjoint(files.functionsUsedBy(rule), broken))
                         .toList())
                 .forEach(located::add);
         if (located.problems.isEmpty()) {
             String file = files.compilable().keySet().iterator().next();
-            result.errors()
-                    .forEach(error -> located.problems.putIfAbsent(
-                            error.text(),
-                            RuleProblem.error(
-                                    file,
-                                    1,
-                                    1,
-                                    CompileError.readable(error.text()),
-                                    "only together with other files")));
+            errors.forEach(error -> located.problems.putIfAbsent(
+                    error.text(),
+                    RuleProblem.error(
+                            file, 1, 1, CompileError.readable(error.text()), "only together with other files")));
         }
         return new ArrayList<>(located.problems.values());
     }
@@ -78,6 +72,7 @@ public final class CompileErrors {
             return failed;
         }
         RuleCompiler.Result result = RuleCompiler.compileUncached(files.compilable(parts));
+        RuleCompiler.discard(result);
         if (!result.errors().isEmpty() && parts.size() == 1) {
             failed.put(parts.get(0), result.errors());
         } else if (!result.errors().isEmpty()) {

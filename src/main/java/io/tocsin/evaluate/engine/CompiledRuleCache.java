@@ -1,9 +1,8 @@
 package io.tocsin.evaluate.engine;
 
-import io.tocsin.evaluate.parse.DrlParts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.file.DirectoryStream;
@@ -13,28 +12,26 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.drools.compiler.compiler.io.memory.MemoryFileSystem;
 import org.drools.modelcompiler.CanonicalKieModule;
 
 /**
- * Spares a start and an edit the seconds that compiling all rules takes: looks for each rule among the {@linkplain RuleModule
- * modules} that were compiled before, and gives the compiler only the others. After a changed number in one of the shipped rules,
- * for example, that rule is in a small new module, and all others are still in the shipped one.
- *
- * <p>There are three places: the modules in use, the jar with the {@linkplain ShippedRuleModule shipped rules}, and a folder, where
- * each new module is kept for the next start. A file there that cannot be read is ignored. Modules are code, so a folder that
- * other users may write to is not used.
+ * Spares a start the seconds that compiling takes: looks for the same texts, to the letter, among the modules that were compiled
+ * before. There are two places: the jar, with the {@linkplain ShippedRuleModule shipped rules}, and a folder, where each new
+ * module is kept for the next start. A file there that cannot be read is replaced. Modules are code, so a folder that other
+ * users may write to is not used.
  */
 public final class CompiledRuleCache {
-    /** Only the newest files are kept: once they have this size, older ones are deleted. All shipped rules take two megabytes. */
+    /** Only the newest files are kept: once they have this size, older ones are deleted. All shipped rules take half a megabyte. */
     private static final long MAX_BYTES = 10_000_000;
 
     private static final String SUFFIX = ".kjar";
@@ -53,97 +50,33 @@ public final class CompiledRuleCache {
         folder = FIXED.isEmpty() ? place : folder;
     }
 
-    /**
-     * A module that may have some of the rules.
-     *
-     * @param keys those of its parts
-     * @param module reads it; gives null if it is damaged
-     */
-    private record Candidate(Set<String> keys, Supplier<RuleModule> module) {
-        long partsAmong(Set<String> wanted) {
-            return keys.stream().filter(wanted::contains).count();
+    static RuleCompiler.Result compile(Map<String, String> texts) {
+        if (ShippedRuleModule.contains(texts)) {
+            return load(ShippedRuleModule.VERSION, ShippedRuleModule.read());
         }
-    }
-
-    static RuleCompiler.Result compile(Map<String, String> texts, List<RuleModule> inUse) {
-        return compile(texts, inUse, BUILD == null ? null : folder, BUILD);
+        Path place = folder;
+        return place == null || BUILD == null ? RuleCompiler.compileUncached(texts) : compile(texts, place, BUILD);
     }
 
     /**
-     * Compiles what no module has, and puts the new module into a folder.
+     * Takes the module from a folder, or compiles it and puts it there.
      *
-     * @param inUse modules that are loaded, and so cost nothing
-     * @param place the folder; null for none
      * @param build differs between builds of Tocsin, whose modules do not fit each other
      */
-    static RuleCompiler.Result compile(Map<String, String> texts, List<RuleModule> inUse, Path place, String build) {
-        DrlParts parts = new DrlParts(texts);
-        String prefix = place == null ? "" : digest(Map.of("", build)) + "-";
-        Set<String> missing = new HashSet<>(parts.keys());
-        List<RuleModule> known = new ArrayList<>(choose(
-                inUse.stream().map(module -> new Candidate(module.index().keySet(), () -> module)), missing));
-        if (!missing.isEmpty()) {
-            Candidate shipped = new Candidate(ShippedRuleModule.keys(), ShippedRuleModule::read);
-            known.addAll(choose(Stream.concat(Stream.of(shipped), kept(place, prefix).stream()), missing));
-        }
-        RuleCompiler.Result result = RuleCompiler.compile(parts, known);
-        for (RuleModule module : result.modules()) {
-            if (place != null && !known.contains(module)) {
-                write(place.resolve(prefix + digest(module.index()) + SUFFIX), module);
+    static RuleCompiler.Result compile(Map<String, String> texts, Path place, String build) {
+        Map<String, String> key = new TreeMap<>(texts);
+        key.put("", build);
+        String name = RuleCompiler.digest(key).substring(0, 32);
+        String version = "1.0-" + name;
+        Path file = place.resolve(name + SUFFIX);
+        RuleCompiler.Result result = read(file, version);
+        if (result == null) {
+            result = RuleCompiler.compile(texts, version);
+            if (result.container() != null) {
+                write(file, result.module());
             }
         }
         return result;
-    }
-
-    private static String digest(Map<String, String> texts) {
-        return RuleCompiler.digest(new TreeMap<>(texts)).substring(0, 32);
-    }
-
-    /**
-     * Chooses modules, first the one with the most missing parts, and removes their keys from the missing ones. A module is loaded
-     * as a whole, so it is chosen only if at least half of it is needed. This limits what replaced rules keep in memory.
-     */
-    private static List<RuleModule> choose(Stream<Candidate> candidates, Set<String> missing) {
-        List<Candidate> useful = candidates
-                .filter(one -> one.partsAmong(missing) > 0)
-                .sorted(Comparator.comparingLong(one -> -one.partsAmong(missing)))
-                .toList();
-        List<RuleModule> chosen = new ArrayList<>();
-        for (Candidate one : useful) {
-            RuleModule module = 2 * one.partsAmong(missing) >= one.keys.size() ? one.module.get() : null;
-            if (module != null) {
-                chosen.add(module);
-                missing.removeAll(module.index().keySet());
-            }
-        }
-        return chosen;
-    }
-
-    /** The modules in a folder whose names begin with a prefix. */
-    private static List<Candidate> kept(Path place, String prefix) {
-        List<Candidate> kept = new ArrayList<>();
-        try {
-            if (place != null && Files.isDirectory(place) && onlyOwnerWrites(place)) {
-                try (DirectoryStream<Path> files = Files.newDirectoryStream(place, prefix + "*" + SUFFIX)) {
-                    files.forEach(file -> kept.add(new Candidate(keys(file), () -> read(file))));
-                }
-            }
-            return kept;
-        } catch (IOException | RuntimeException unusable) {
-            return List.of();
-        }
-    }
-
-    /** The keys of the parts in a file; none if it cannot be read. */
-    private static Set<String> keys(Path file) {
-        if (!Files.isRegularFile(file)) {
-            return Set.of();
-        }
-        try (InputStream packed = Files.newInputStream(file)) {
-            return RuleModule.indexOf(packed).keySet();
-        } catch (IOException | RuntimeException unusable) {
-            return Set.of();
-        }
     }
 
     /** Identifies this build of Tocsin and the Java that runs it; null if that is impossible. */
@@ -186,23 +119,43 @@ public final class CompiledRuleCache {
         return newest;
     }
 
-    /** Reads the module of a file; null if there is none, or not the whole. */
-    private static RuleModule read(Path file) {
+    /** Loads a module under the version that it was compiled under. */
+    private static RuleCompiler.Result load(String version, byte[] module) {
+        return RuleCompiler.Result.of(RuleCompiler.id(version), unpack(module));
+    }
+
+    /** Drools' own {@code readFromJar} inflates byte by byte, a million native calls for the shipped rules. */
+    private static MemoryFileSystem unpack(byte[] module) {
+        MemoryFileSystem files = new MemoryFileSystem();
+        try (ZipInputStream jar = new ZipInputStream(new ByteArrayInputStream(module))) {
+            for (ZipEntry entry = jar.getNextEntry(); entry != null; entry = jar.getNextEntry()) {
+                if (!entry.isDirectory()) {
+                    files.write(entry.getName(), jar.readAllBytes(), true);
+                }
+            }
+        } catch (IOException damaged) {
+            throw new UncheckedIOException("compiled rules cannot be read", damaged);
+        }
+        return files;
+    }
+
+    /** Loads the module of a file; null if there is none, or not the whole. */
+    private static RuleCompiler.Result read(Path file, String version) {
         try {
-            if (!onlyOwnerWrites(file)) {
+            if (!Files.isRegularFile(file) || !onlyOwnerWrites(file) || !onlyOwnerWrites(file.getParent())) {
                 return null;
             }
             byte[] content = Files.readAllBytes(file);
             int length = content.length - Long.BYTES;
             return length > 0 && ByteBuffer.wrap(content).getLong(length) == checksum(content, length)
-                    ? RuleModule.unpack(new ByteArrayInputStream(content, 0, length))
+                    ? load(version, Arrays.copyOf(content, length))
                     : null;
         } catch (IOException | RuntimeException unusable) {
             return null;
         }
     }
 
-    /** Ends each file: a jar that is cut off between two entries is read without complaint, and fails when a session is opened. */
+    /** Ends each file: the engine takes a damaged module without complaint, and fails when a session is opened. */
     private static long checksum(byte[] content, int length) {
         CRC32 checksum = new CRC32();
         checksum.update(content, 0, length);
@@ -215,7 +168,7 @@ public final class CompiledRuleCache {
                 && !permissions.contains(PosixFilePermission.OTHERS_WRITE);
     }
 
-    private static void write(Path file, RuleModule compiled) {
+    private static void write(Path file, CanonicalKieModule compiled) {
         Path place = file.getParent();
         try {
             if (!Files.isDirectory(place)) {
@@ -226,7 +179,7 @@ public final class CompiledRuleCache {
             }
             Path part = Files.createTempFile(place, "part", "");
             try {
-                byte[] module = compiled.pack();
+                byte[] module = compiled.getBytes();
                 ByteBuffer content = ByteBuffer.allocate(module.length + Long.BYTES);
                 Files.write(
                         part,

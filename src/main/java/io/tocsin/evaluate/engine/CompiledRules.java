@@ -1,7 +1,6 @@
 package io.tocsin.evaluate.engine;
 
 import io.tocsin.evaluate.parse.SharedByText;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,8 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.kie.api.KieBase;
 
 /**
- * Compiled DRL with the networks that were built from it. Rule sets that differ only in their tables share one. After an edit of
- * the DRL, the next one takes over the modules of the rules that have not changed. Thread-safe.
+ * Compiled DRL with the networks that were built from it. Rule sets that differ only in their tables share one, and its classes
+ * are freed when the last of them has released it. Thread-safe.
  */
 public final class CompiledRules {
     private static final SharedByText<CompiledRules> SHARED = new SharedByText<>();
@@ -24,9 +23,10 @@ public final class CompiledRules {
     private final Map<KieBase, AlphaFilter> alphaFilters = new ConcurrentHashMap<>();
 
     private CompiledRules(Map<String, String> texts) {
-        List<RuleModule> inUse =
-                SHARED.nearest(texts).map(other -> other.result.modules()).orElse(List.of());
-        this.result = CompiledRuleCache.compile(texts, inUse);
+        this.result = RuleCompiler.compile(texts);
+        if (result.container() != null) {
+            NumericComparisons.useIn(result);
+        }
     }
 
     /**
@@ -40,7 +40,7 @@ public final class CompiledRules {
                 .orElseGet(() -> SHARED.add(texts, new CompiledRules(texts)));
     }
 
-    /** The compiled rules, or the errors of the compiler. */
+    /** The module, or the errors of the compiler. Synchronize on this object while you read the module's rules. */
     public RuleCompiler.Result result() {
         return result;
     }
@@ -51,7 +51,7 @@ public final class CompiledRules {
     }
 
     /** The same for a single use, so it is not kept. */
-    public KieBase newNetwork(Set<String> excluded) {
+    public synchronized KieBase newNetwork(Set<String> excluded) {
         return RuleBases.of(result, excluded);
     }
 
@@ -66,6 +66,7 @@ public final class CompiledRules {
             SHARED.remove(this);
             networks.clear();
             alphaFilters.clear();
+            RuleCompiler.discard(result);
         }
     }
 }

@@ -11,21 +11,15 @@ public final class FailedRule {
 
     private FailedRule() {}
 
-    /**
-     * The rule's name; null if neither the exception nor its causes tell it. It is also null if they name several, as in
-     * {@code [Rule "a", "b" in x.drl]}. Those are all rules that had the constraint when it was compiled, and "a" may have been
-     * corrected or quarantined since.
-     */
+    /** The rule's name; null if neither the exception nor its causes tell it. */
     public static String of(Throwable thrown) {
         if (thrown instanceof ConsequenceException consequence && consequence.getRule() != null) {
             return consequence.getRule().getName();
         }
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            String message = String.valueOf(cause.getMessage());
-            Matcher name = NAME.matcher(message);
+            Matcher name = NAME.matcher(String.valueOf(cause.getMessage()));
             if (name.find()) {
-                String first = name.group(1) != null ? name.group(1) : name.group(2);
-                return message.startsWith(", \"", name.end()) || name.find() ? null : first;
+                return name.group(1) != null ? name.group(1) : name.group(2);
             }
         }
         return null;

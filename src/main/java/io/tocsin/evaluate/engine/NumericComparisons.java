@@ -2,6 +2,7 @@ package io.tocsin.evaluate.engine;
 
 import java.nio.charset.StandardCharsets;
 import org.drools.modelcompiler.util.EvaluationUtil;
+import org.drools.wiring.api.classloader.ProjectClassLoader;
 
 /**
  * Compares numbers in constraints as Java does, so that NaN crosses no limit. Drools 10.2.0 takes NaN to be greater than any
@@ -20,11 +21,19 @@ public final class NumericComparisons extends EvaluationUtil {
         return "\0" + (char) type.getName().length() + type.getName().replace('.', '/');
     }
 
-    /** A class file of compiled rules, changed so that it compares by this class. */
-    static byte[] useIn(byte[] compiled) {
-        return new String(compiled, StandardCharsets.ISO_8859_1)
-                .replace(THEIRS, OURS)
-                .getBytes(StandardCharsets.ISO_8859_1);
+    /** Has compiled rules compare by this class. Call it before any of their classes is loaded. */
+    public static void useIn(RuleCompiler.Result compiled) {
+        ProjectClassLoader loader = (ProjectClassLoader) compiled.container().getClassLoader();
+        compiled.module().getClassesMap().forEach((file, bytes) -> {
+            String content = new String(bytes, StandardCharsets.ISO_8859_1);
+            if (content.contains(THEIRS)) {
+                String name = file.substring(0, file.length() - ".class".length());
+                loader.storeClass(
+                        name.replace('/', '.'),
+                        file,
+                        content.replace(THEIRS, OURS).getBytes(StandardCharsets.ISO_8859_1));
+            }
+        });
     }
 
     /** {@code a > b}; false if one is null or NaN. */

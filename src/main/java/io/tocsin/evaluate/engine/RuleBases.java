@@ -1,7 +1,13 @@
 package io.tocsin.evaluate.engine;
 
+import java.util.List;
 import java.util.Set;
-import org.drools.model.impl.ModelImpl;
+import org.drools.model.EntryPoint;
+import org.drools.model.Global;
+import org.drools.model.Model;
+import org.drools.model.Query;
+import org.drools.model.Rule;
+import org.drools.model.TypeMetaData;
 import org.drools.modelcompiler.KieBaseBuilder;
 import org.kie.api.KieBase;
 import org.kie.api.KieBaseConfiguration;
@@ -14,22 +20,54 @@ public final class RuleBases {
     private RuleBases() {}
 
     /**
-     * A new network, with aggregates as {@link AggregateModel} has them. Only one is built at a time, because rule sets share the
-     * models of their rules, and Drools does not promise that two threads can build from the same.
+     * A new network, with aggregates as {@link AggregateModel} has them.
      *
      * @param excluded the names of the rules to leave out
      */
-    public static synchronized KieBase of(RuleCompiler.Result compiled, Set<String> excluded) {
+    public static KieBase of(RuleCompiler.Result compiled, Set<String> excluded) {
         KieBaseConfiguration settings = KieServices.get().newKieBaseConfiguration();
         settings.setOption(EventProcessingOption.STREAM);
         // Drools takes two joins for the same if their texts are, although their variables may be bound to other facts
         settings.setOption(ShareBetaNodesOption.NO);
-        ModelImpl model = new ModelImpl();
-        RuleCompiler.rules(compiled).forEach((name, rule) -> {
-            if (!excluded.contains(name)) {
-                model.addRule(AggregateModel.forEngine(rule));
-            }
-        });
-        return KieBaseBuilder.createKieBaseFromModel(model, settings);
+        List<Model> models = RuleCompiler.models(compiled).stream()
+                .<Model>map(model -> new EngineModel(model, excluded))
+                .toList();
+        return KieBaseBuilder.createKieBaseFromModel(models, settings);
+    }
+
+    private record EngineModel(Model compiled, Set<String> excluded) implements Model {
+        @Override
+        public List<Rule> getRules() {
+            return compiled.getRules().stream()
+                    .filter(rule -> !excluded.contains(rule.getName()))
+                    .map(AggregateModel::forEngine)
+                    .toList();
+        }
+
+        @Override
+        public String getName() {
+            return compiled.getName();
+        }
+
+        @Override
+        @SuppressWarnings("rawtypes")
+        public List<Global> getGlobals() {
+            return compiled.getGlobals();
+        }
+
+        @Override
+        public List<Query> getQueries() {
+            return compiled.getQueries();
+        }
+
+        @Override
+        public List<TypeMetaData> getTypeMetaDatas() {
+            return compiled.getTypeMetaDatas();
+        }
+
+        @Override
+        public List<EntryPoint> getEntryPoints() {
+            return compiled.getEntryPoints();
+        }
     }
 }

@@ -1,7 +1,6 @@
 package io.tocsin.evaluate.engine;
 
 import io.tocsin.evaluate.exceptions.MarkedLimits;
-import io.tocsin.evaluate.parse.DrlParts;
 import io.tocsin.evaluate.parse.DrlRewriter;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Sha256;
@@ -10,29 +9,38 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.drools.compiler.compiler.io.memory.MemoryFileSystem;
+import org.drools.compiler.kie.builder.impl.KieBuilderImpl;
+import org.drools.compiler.kie.builder.impl.KieContainerImpl;
+import org.drools.compiler.kie.builder.impl.KieModuleKieProject;
 import org.drools.compiler.kie.builder.impl.MemoryKieModule;
+import org.drools.compiler.kproject.models.KieBaseModelImpl;
+import org.drools.model.Model;
 import org.drools.model.Rule;
 import org.drools.model.codegen.ExecutableModelProject;
 import org.drools.modelcompiler.CanonicalKieModule;
+import org.drools.wiring.api.classloader.ProjectClassLoader;
 import org.kie.api.KieServices;
 import org.kie.api.builder.KieBuilder;
 import org.kie.api.builder.KieFileSystem;
 import org.kie.api.builder.Message;
 import org.kie.api.builder.ReleaseId;
+import org.kie.api.builder.model.KieModuleModel;
+import org.kie.api.runtime.KieContainer;
 
 /**
  * Compiles rule texts into a Drools module, with all rules in one package whatever their folders: Drools 10.2.0 silently loses a
  * rule across packages.
  */
 public final class RuleCompiler {
+    private static final AtomicLong COUNT = new AtomicLong();
+
     /** Begins the message with which the compiler adds the Java that it generated and could not compile. */
     private static final String SOURCE = "Java source of ";
 
@@ -43,46 +51,29 @@ public final class RuleCompiler {
 
     private RuleCompiler() {}
 
-    /** The outcome of a compilation: the modules that hold the rules, or errors. */
-    public static final class Result {
-        private final List<String> keys;
-        private final List<RuleModule> modules;
-        private final Set<String> reused;
-        private final List<Error> errors;
-
-        private Result(List<String> keys, List<RuleModule> modules, Set<String> reused, List<Error> errors) {
-            this.keys = keys;
-            this.modules = modules;
-            this.reused = reused;
-            this.errors = errors;
-        }
-
-        /** What the compiler reports; empty if the rules can run. */
-        public List<Error> errors() {
-            return errors;
-        }
-
-        /** The names of the rules that the compiler did not get, because it has compiled them before without an error. */
-        public Set<String> reused() {
-            return reused;
-        }
-
-        List<RuleModule> modules() {
-            return modules;
-        }
-
-        private RuleModule moduleOf(String key) {
-            return modules.stream()
-                    .filter(module -> module.index().containsKey(key))
-                    .findFirst()
-                    .orElseThrow();
-        }
-
-        private boolean hasNameTwice() {
-            Set<String> seen = new HashSet<>();
-            return keys.stream()
-                    .map(key -> moduleOf(key).index().get(key))
-                    .anyMatch(name -> !name.equals(DrlParts.FUNCTION) && !seen.add(name));
+    /**
+     * The outcome of a compilation; {@link #discard} it after use.
+     *
+     * @param container the compiled rules; null if there are errors
+     * @param module what the container loads the rules from; null if there are errors
+     * @param errors what the compiler reports
+     */
+    public record Result(KieContainer container, CanonicalKieModule module, List<Error> errors) {
+        /**
+         * Loads the files of a module into classes of its own. The engine's repository holds no module, so the same can be loaded
+         * several times.
+         */
+        static Result of(ReleaseId id, MemoryFileSystem files) {
+            KieModuleModel model = KieServices.get().newKieModuleModel();
+            KieBuilderImpl.setDefaultsforEmptyKieModule(model);
+            CanonicalKieModule module = new CanonicalKieModule(new MemoryKieModule(id, model, files));
+            KieModuleKieProject project = new KieModuleKieProject(module, RuleCompiler.class.getClassLoader());
+            project.init();
+            KieContainer container =
+                    new KieContainerImpl(project, KieServices.get().getRepository(), module.getReleaseId());
+            // the rules are read from the module, which would otherwise load their classes a second time
+            module.setModuleClassLoader((ProjectClassLoader) project.getClassLoader());
+            return new Result(container, module, List.of());
         }
     }
 
@@ -96,47 +87,23 @@ public final class RuleCompiler {
     public record Error(String text, String source, int at) {}
 
     /**
-     * Compiles those rules that {@link CompiledRuleCache} does not have compiled.
+     * Compiles, unless {@link CompiledRuleCache} has the same texts compiled.
      *
      * @param texts DRL by file name
      */
     public static Result compile(Map<String, String> texts) {
-        return CompiledRuleCache.compile(texts, List.of());
+        return CompiledRuleCache.compile(texts);
     }
 
-    /** Compiles all rules, and keeps none in the cache; for texts that will hardly come again. */
+    /** Compiles without the cache, for texts that will hardly come again. */
     public static Result compileUncached(Map<String, String> texts) {
-        return compile(new DrlParts(texts), List.of());
+        return compile(texts, "1." + COUNT.incrementAndGet());
     }
 
-    /** Compiles the parts that none of some modules has into one more module. */
-    static Result compile(DrlParts parts, List<RuleModule> known) {
-        List<String> keys = parts.keys();
-        Set<String> missing = new HashSet<>(keys);
-        Set<String> reused = new HashSet<>();
-        known.forEach(module -> module.index().forEach((key, name) -> {
-            if (missing.remove(key) && !name.equals(DrlParts.FUNCTION)) {
-                reused.add(name);
-            }
-        }));
-        List<RuleModule> modules = new ArrayList<>(known);
-        if (!missing.isEmpty() || known.isEmpty()) {
-            List<Error> errors = new ArrayList<>();
-            Map<String, byte[]> files = build(parts.only(missing), errors);
-            if (!errors.isEmpty()) {
-                return new Result(keys, known, reused, errors);
-            }
-            modules.add(new RuleModule(parts.names(missing), files));
-        }
-        Result result = new Result(keys, modules, reused, List.of());
-        // Drools reports two rules with one name only if it gets both
-        return !known.isEmpty() && result.hasNameTwice() ? compile(parts, List.of()) : result;
-    }
-
-    /** Runs Drools' compiler. Returns the files that it has made by their paths, or adds to the errors. */
-    private static Map<String, byte[]> build(Map<String, String> texts, List<Error> errors) {
+    /** Compiles into a module of a version. */
+    static Result compile(Map<String, String> texts, String version) {
         KieServices services = KieServices.get();
-        ReleaseId id = id("1.0-" + digest(texts));
+        ReleaseId id = id(version);
         KieFileSystem files = services.newKieFileSystem();
         files.generateAndWritePomXML(id);
         files.write("src/main/resources/rules/imports.drl", IMPORTS);
@@ -145,6 +112,7 @@ public final class RuleCompiler {
             files.write("src/main/resources/rules/file" + number++ + ".drl", DrlRewriter.rewrite(text));
         }
         KieBuilder builder = services.newKieBuilder(files, ClassFileFinder.INSTANCE);
+        List<Error> errors = new ArrayList<>();
         try {
             builder.buildAll(ExecutableModelProject.class);
             errors.addAll(errors(builder.getResults().getMessages(Message.Level.ERROR)));
@@ -156,13 +124,11 @@ public final class RuleCompiler {
             services.getRepository().removeKieModule(id);
         }
         if (!errors.isEmpty()) {
-            return Map.of();
+            return new Result(null, null, errors);
         }
         // the builder's own module would keep the syntax trees of all generated Java
         MemoryKieModule built = (MemoryKieModule) ((CanonicalKieModule) builder.getKieModule()).getInternalKieModule();
-        Map<String, byte[]> made = new HashMap<>();
-        built.getMemoryFileSystem().getMap().forEach((path, content) -> made.put(path.asString(), content));
-        return made;
+        return Result.of(id, built.getMemoryFileSystem());
     }
 
     /**
@@ -237,26 +203,25 @@ public final class RuleCompiler {
                 .toList();
     }
 
-    /**
-     * The rule model of each compiled rule, by name. They are in the order of their files and lines, whichever modules hold them,
-     * so that the engine fires the same rules in the same order after any history of edits.
-     */
+    /** The rule model of each compiled rule, by name. */
     public static Map<String, Rule> rules(Result result) {
-        Map<String, Rule> rules = new LinkedHashMap<>();
-        for (String key : result.keys) {
-            RuleModule module = result.moduleOf(key);
-            String name = module.index().get(key);
-            if (!name.equals(DrlParts.FUNCTION)) {
-                rules.put(name, module.rules().get(name));
-            }
-        }
-        // a rule that begins no line, as in "import java.util.*; rule …", is in a header, and each module has all
-        // headers
-        RuleModule any = result.modules.get(0);
-        Map<String, Rule> inHeaders = new LinkedHashMap<>(any.rules());
-        any.index().values().forEach(inHeaders::remove);
-        rules.putAll(inHeaders);
+        Map<String, Rule> rules = new HashMap<>();
+        models(result).forEach(model -> model.getRules().forEach(rule -> rules.put(rule.getName(), rule)));
         return rules;
+    }
+
+    static List<Model> models(Result result) {
+        CanonicalKieModule module = result.module();
+        return module.getKieModuleModel().getKieBaseModels().values().stream()
+                .flatMap(base -> module.getModelForKBase((KieBaseModelImpl) base).stream())
+                .toList();
+    }
+
+    /** Frees the classes of a compilation. */
+    public static void discard(Result result) {
+        if (result.container() != null) {
+            result.container().dispose();
+        }
     }
 
     /** SHA-256 over names and texts, in hex. */

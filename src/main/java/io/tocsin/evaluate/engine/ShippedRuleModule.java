@@ -1,54 +1,45 @@
 package io.tocsin.evaluate.engine;
 
-import io.tocsin.evaluate.parse.DrlParts;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.TreeMap;
 
-/** The shipped rules as the build compiled them, which is a resource of the jar. A release has none, so that it is reproducible. */
+/** The shipped rules as the build compiled them: two resources of the jar, the module and the digest of its texts. */
 public final class ShippedRuleModule {
-    private static final String MODULE = "shipped-rules.kjar";
+    static final String VERSION = "1.0-shipped";
 
-    private static final Set<String> KEYS = readKeys();
+    private static final String MODULE = "shipped-rules.kjar";
+    private static final String DIGEST = "shipped-rules.sha256";
 
     private ShippedRuleModule() {}
 
-    /** Whether the build compiled exactly the rules of these texts, which therefore have no errors. */
+    /** Whether the build compiled exactly these texts, which therefore have no errors. */
     public static boolean contains(Map<String, String> texts) {
-        List<String> keys = new DrlParts(texts).keys();
-        return !KEYS.isEmpty() && keys.size() == KEYS.size() && KEYS.equals(Set.copyOf(keys));
+        byte[] digest = resource(DIGEST);
+        return digest != null && new String(digest, StandardCharsets.US_ASCII).equals(digest(texts));
     }
 
-    /** The keys of the parts of the module; none if the jar has none. */
-    static Set<String> keys() {
-        return KEYS;
+    static byte[] read() {
+        return resource(MODULE);
     }
 
-    private static Set<String> readKeys() {
-        try (InputStream packed = ShippedRuleModule.class.getResourceAsStream(MODULE)) {
-            return packed == null
-                    ? Set.of()
-                    : Set.copyOf(RuleModule.indexOf(packed).keySet());
-        } catch (IOException unusable) {
-            // the rules are compiled instead
-            return Set.of();
-        }
-    }
-
-    static RuleModule read() {
-        try (InputStream packed = ShippedRuleModule.class.getResourceAsStream(MODULE)) {
-            return RuleModule.unpack(new ByteArrayInputStream(packed.readAllBytes()));
+    private static byte[] resource(String name) {
+        try (InputStream resource = ShippedRuleModule.class.getResourceAsStream(name)) {
+            return resource == null ? null : resource.readAllBytes();
         } catch (IOException fault) {
             throw new UncheckedIOException("the jar cannot be read", fault);
         }
+    }
+
+    private static String digest(Map<String, String> texts) {
+        return RuleCompiler.digest(new TreeMap<>(texts));
     }
 
     /**
@@ -62,10 +53,11 @@ public final class ShippedRuleModule {
                 new RuleFiles(RuleFolder.read(Path.of(args[0]), false).texts()).compilable();
         Path folder = Path.of(args[1])
                 .resolve(ShippedRuleModule.class.getPackageName().replace('.', '/'));
-        Files.deleteIfExists(folder.resolve(MODULE));
-        RuleCompiler.Result result = texts.isEmpty() ? null : RuleCompiler.compileUncached(texts);
-        if (result != null && result.errors().isEmpty()) {
-            Files.write(folder.resolve(MODULE), result.modules().get(0).pack());
+        Files.deleteIfExists(folder.resolve(DIGEST));
+        RuleCompiler.Result result = texts.isEmpty() ? null : RuleCompiler.compile(texts, VERSION);
+        if (result != null && result.container() != null) {
+            Files.write(folder.resolve(MODULE), result.module().getBytes());
+            Files.writeString(folder.resolve(DIGEST), digest(texts));
         }
     }
 }

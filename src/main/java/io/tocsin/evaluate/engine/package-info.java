@@ -7,7 +7,6 @@
  *
  * <ul>
  *   <li>{@link RuleCompiler} compiles the rules, and {@link CompileErrors} words what the compiler refuses.
- *   <li>{@link CompiledRuleCache} finds the {@link RuleModule}s with the rules that need not be compiled again.
  *   <li>{@link CompiledRules} keeps the result for as long as only tables change.
  *   <li>{@link NumberFunctions} says what the aggregate functions compute, and {@link Aggregator} computes it for the
  *       engine.

@@ -13,7 +13,6 @@
  *   <li>{@link RuleMarks} is what the annotations of a rule mean, with the {@link CauseLink} of a cause rule.
  *   <li>{@link RuleFunctions} finds functions and constants.
  *   <li>{@link DrlRewriter} rewrites aggregates, and {@link LimitMarks} compiles {@code limit(85)}.
- *   <li>{@link DrlParts} says what a compiled rule depends on, so that an edit need not compile the others.
  * </ul>
  */
 package io.tocsin.evaluate.parse;

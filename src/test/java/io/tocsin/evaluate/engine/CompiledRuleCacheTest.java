@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,12 +41,13 @@ class CompiledRuleCacheTest {
 
     /** Compiles, or loads what was compiled, and fires the rule once. */
     private void use(String build) {
-        RuleCompiler.Result result = CompiledRuleCache.compile(TEXTS, List.of(), folder, build);
+        RuleCompiler.Result result = CompiledRuleCache.compile(TEXTS, folder, build);
         assertThat(result.errors()).isEmpty();
-        KieSession session = RuleBases.of(result, Set.of()).newKieSession();
+        KieSession session = result.container().newKieBase(null).newKieSession();
         session.insert(2);
         assertThat(session.fireAllRules()).isEqualTo(1);
         session.dispose();
+        RuleCompiler.discard(result);
     }
 
     private List<Path> files() throws IOException {

@@ -6,16 +6,18 @@ import io.tocsin.model.Finding;
 import java.util.Map;
 import org.drools.model.Consequence;
 import org.drools.model.Rule;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The right side of a compiled rule runs without a session. */
 class DryRunConclusionTest {
+    private static RuleCompiler.Result compiled;
     private static Map<String, Rule> rules;
 
     @BeforeAll
     static void compile() {
-        RuleCompiler.Result compiled = RuleCompiler.compile(Map.of("a.drl", """
+        compiled = RuleCompiler.compile(Map.of("a.drl", """
                 package rules;
                 import io.tocsin.model.*;
                 rule "inserts"
@@ -38,6 +40,11 @@ class DryRunConclusionTest {
                 end
                 """));
         rules = RuleCompiler.rules(compiled);
+    }
+
+    @AfterAll
+    static void discard() {
+        RuleCompiler.discard(compiled);
     }
 
     private static Object run(String rule, Object... values) {

@@ -7,7 +7,6 @@ import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
-import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import java.lang.ref.WeakReference;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.drools.core.common.ReteEvaluator;
-import org.drools.model.functions.IntrospectableLambda;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.kie.api.runtime.KieSession;
@@ -86,40 +84,6 @@ class RuleSetDisposalTest {
                             one.getName().contains("ools") || one.getName().contains("rule"));
             session.rules().close();
         }
-    }
-
-    @Test
-    void classesOfAReplacedRuleAreUnloadedWhileOthersStay() throws Exception {
-        String other = RULES.formatted(7).replace("figure is high", "figure is above seven");
-        List<WeakReference<ClassLoader>> replaced = new ArrayList<>();
-        List<RuleModule> inUse = List.of();
-        for (int limit = 11; limit <= 13; limit++) {
-            Map<String, String> texts = Map.of("a.drl", RULES.formatted(limit), "b.drl", other);
-            inUse = edit(texts, inUse, replaced);
-        }
-        await().pollInterval(Duration.ofMillis(200)).until(() -> {
-            System.gc();
-            return replaced.get(1).get() == null;
-        });
-        assertThat(inUse).as("the first with the other rule, and the last").hasSize(2);
-    }
-
-    /** Compiles and runs an edit, notes the loader of the rule that has changed, and returns the modules that are then in use. */
-    private static List<RuleModule> edit(
-            Map<String, String> texts, List<RuleModule> inUse, List<WeakReference<ClassLoader>> loaders) {
-        RuleCompiler.Result result = CompiledRuleCache.compile(new RuleFiles(texts).compilable(), inUse, null, null);
-        KieSession session = RuleBases.of(result, Set.of()).newKieSession();
-        session.insert(new Metric(Head.of("default", "n1", NOW, Duration.ofHours(1)), "m", 100));
-        assertThat(session.fireAllRules()).isEqualTo(2);
-        session.dispose();
-        var rightSide = (IntrospectableLambda) RuleCompiler.rules(result)
-                .get("figure is high")
-                .getDefaultConsequence()
-                .getBlock();
-        ClassLoader loader = rightSide.getLambda().getClass().getClassLoader();
-        assertThat(loader).isNotSameAs(RuleSet.class.getClassLoader());
-        loaders.add(new WeakReference<>(loader));
-        return result.modules();
     }
 
     @Test

@@ -4,7 +4,6 @@ import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -23,7 +22,7 @@ public final class RulesForJar {
                 new RuleFiles(RuleFolder.read(rules, false).withoutDrafts().texts());
         Map<String, String> texts = files.compilable();
         if (!texts.isEmpty() && !ShippedRuleModule.contains(texts)) {
-            CompiledRuleCache.compile(texts, List.of(), cache, CompiledRuleCache.build(jar));
+            RuleCompiler.discard(CompiledRuleCache.compile(texts, cache, CompiledRuleCache.build(jar)));
         }
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,7 +39,7 @@ public class RunningRulesTest {
             end
             """));
     private final RunningRules rules = new RunningRules(RuleCompiler.rules(compiled));
-    private final KieSession session = RuleBases.of(compiled, Set.of()).newKieSession();
+    private final KieSession session = compiled.container().newKieBase(null).newKieSession();
 
     @BeforeEach
     void run() {
@@ -57,6 +56,7 @@ public class RunningRulesTest {
     @AfterEach
     void discard() {
         session.dispose();
+        RuleCompiler.discard(compiled);
         STACKS.clear();
     }
 

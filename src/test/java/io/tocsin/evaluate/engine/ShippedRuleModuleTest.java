@@ -10,10 +10,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The module that the build compiled is used for the shipped rules, and does not vouch for changed ones. */
+/** The module that the build compiled is used for the shipped rules, and for no others. */
 class ShippedRuleModuleTest {
     private final Map<String, String> texts =
             new TreeMap<>(RuleFolder.read(Path.of("rules"), false).texts());
+
+    /** Whether the result is the module that the build compiled. */
+    private static boolean isShipped(RuleCompiler.Result result) {
+        return result.module().getReleaseId().getVersion().equals(ShippedRuleModule.VERSION);
+    }
 
     @Test
     void shippedRulesAreLoadedEachTime() throws Exception {
@@ -21,15 +26,16 @@ class ShippedRuleModuleTest {
         Map<String, String> sound = files.compilable();
         RuleCompiler.Result first = RuleCompiler.compile(sound);
         RuleCompiler.Result second = RuleCompiler.compile(sound);
-        assertThat(ShippedRuleModule.contains(sound)).isTrue();
-        assertThat(first.reused()).isEqualTo(RuleCompiler.rules(first).keySet());
-        assertThat(second.reused()).as("while the first is in use").isEqualTo(first.reused());
+        assertThat(isShipped(first)).isTrue();
+        assertThat(isShipped(second)).as("while the first is in use").isTrue();
         assertThat(RuleCompiler.rules(first))
                 .containsKey("memory is above 85 percent")
                 .containsKeys(files.compilableRules().stream()
                         .map(rule -> rule.ref().name())
                         .toArray(String[]::new))
                 .containsOnlyKeys(RuleCompiler.rules(second).keySet());
+        RuleCompiler.discard(first);
+        RuleCompiler.discard(second);
 
         try (RuleSet rules = RuleSet.of(texts)) {
             rules.prepare();

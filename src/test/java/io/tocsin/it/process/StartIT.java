@@ -85,7 +85,7 @@ class StartIT {
         // what an earlier release left when it was killed during its warm-up
         Awaitility.await().untilAsserted(() -> assertThat(leftover).doesNotExist());
         assertThat(foreign).exists();
-        editedRules.edit("routing/log.drl", "\nrule \"", "\nrule \"renamed: ");
+        editedRules.edit("routing/log.drl", "package ", "// edited\npackage ");
         assertThat(tocsin.http().post("/-/reload?force=true", new JsonObject()).status())
                 .isEqualTo(200);
         try (Stream<Path> files = Files.list(compiled)) {
