@@ -73,9 +73,10 @@ class MemberKeyIT {
             members.get(2).freeze();
             raise("frozen", changed);
             awaitHeard(shop, "frozen");
-            assertThat(survivor.http().alerts("&alert_type=component_unhealthy&state=firing"))
-                    .filteredOn(alert -> alert.getString("node").equals("n1"))
-                    .hasSize(4 * CLUSTERS);
+            await().untilAsserted(
+                            () -> assertThat(survivor.http().alerts("&alert_type=component_unhealthy&state=firing"))
+                                    .filteredOn(alert -> alert.getString("node").equals("n1"))
+                                    .hasSize(4 * CLUSTERS));
             assertThat(changed.output() + survivor.output() + shop.output())
                     .doesNotContain(
                             Files.readAllLines(key).get(Files.readAllLines(key).size() - 2));
