@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  * @param levelSince when it reached that level
  * @param schedule the progress of its rows
  * @param ack what has stopped its escalation; null if nothing has
- * @param ackedFrom the receivers of the person who acknowledged for this team; empty if the cause is acknowledged as a whole
+ * @param ackedFrom the receivers of the person who acknowledged for this team, or {@link #THIS_TEAM}; empty if the cause is acknowledged as a whole
  * @param interruptedAt when it stopped running because its consequences went away; null if it runs, or has stopped for another reason
  */
 public record AffectedTeam(
@@ -32,6 +32,9 @@ public record AffectedTeam(
         Ack ack,
         Set<String> ackedFrom,
         Instant interruptedAt) {
+    /** Stands in {@link #ackedFrom} for somebody who responded for this team, and not for all routes that they are on. Stored. */
+    public static final String THIS_TEAM = "(this team)";
+
     public AffectedTeam {
         ackedFrom = Set.copyOf(ackedFrom);
     }

@@ -86,8 +86,9 @@ final class Acknowledgements {
                     new Decision.NothingToStore(alerts.respondBetweenReturns(ended, signal, now)), null, List.of());
         }
         Ack ack = signal.at(now);
+        String from = source.isLimitedFor(ended.alert()) ? AffectedTeam.THIS_TEAM : signal.by();
         List<AffectedTeam> all = ended.tracking().affected().stream()
-                .map(team -> teams.contains(team) ? team.acknowledged(ack, Set.of(signal.by())) : team)
+                .map(team -> teams.contains(team) ? team.acknowledged(ack, Set.of(from)) : team)
                 .toList();
         Life after = alerts.respondBetweenReturns(ended, new Signal.Teams(all, false, Cause.COMMAND, null), now);
         return new Answered(new Decision.NothingToStore(after), ack, AffectedTeam.names(teams));
@@ -171,8 +172,8 @@ final class Acknowledgements {
         if (source.isLimitedFor(life.alert())) {
             boolean mayAll = source.scope().allows(life.alert());
             return life.tracking().affected().stream()
-                    .filter(team ->
-                            source.team() == null || team.route().names().contains(source.team()))
+                    .filter(team -> source.team() == null
+                            || source.namesOneOf(life.alert(), team.route().names()))
                     .filter(team -> mayAll || alerts.affected().isAllowed(life, team, source.scope()))
                     .toList();
         }

@@ -165,9 +165,9 @@ final class AffectedTeams {
         return source.isAmong(cause.alert(), ownNames(cause));
     }
 
-    /** Whether a receiver, rota or person is on the own route of an alert, or has been. */
-    boolean isRoutedTo(Life life, String name) {
-        return ownNames(life).contains(name) || life.tracking().heard().contains(name);
+    /** Whether the team that a response names is that of the own route of an alert. */
+    boolean namesOwnRoute(Life life, AnswerSource source) {
+        return source.namesOneOf(life.alert(), ownNames(life));
     }
 
     /** Whether a scope allows all consequences of a team. Teams that share a route are one here, so none of them responds for it. */
@@ -200,6 +200,10 @@ final class AffectedTeams {
                 teams.stream().filter(team -> !team.hasOwnAck()).toList();
         Set<String> from = new HashSet<>(source.receivers());
         from.add(signal.by());
+        if (source.isLimitedFor(cause.alert())) {
+            // ann may also be in the steps of a team that is affected later, for which she has not responded
+            from = Set.of(AffectedTeam.THIS_TEAM);
+        }
         Update update = new Update(cause, now);
         for (AffectedTeam team : teams) {
             if (!team.hasOwnAck()) {
@@ -422,7 +426,8 @@ final class AffectedTeams {
 
         /**
          * Tells a team once that an account with matchers has silenced the cause, unless the team is that account's own. The team is stored
-         * with the time of that, so that neither a further consequence nor a restart repeats the message.
+         * with the time of that, so that neither a further consequence nor a restart repeats the message. A later silence has another end,
+         * and is told anew.
          */
         private void tellOfSilence(ConsequenceIndex.Team members, AffectedTeam.TeamRoute route, AffectedTeam stored) {
             Silence silence = alerts.silences().ofLimitedAccount(alert.suppression());
@@ -430,6 +435,7 @@ final class AffectedTeams {
                     || stored != null
                             && !stored.running()
                             && !stored.levelSince().isBefore(alert.suppression().since())
+                            && !stored.levelSince().isBefore(silence.startsAt())
                     || areAllowed(
                             members.consequences,
                             AccountScope.of(silence.createdBy(), List.of(silence.accountMatchers())))) {
@@ -630,11 +636,18 @@ final class AffectedTeams {
                             && !other.ack().hasExpired(now)
                             && other.route().severity().compareTo(route.severity()) >= 0
                             && (other.equals(stored)
+                                    || other.ackedFrom().contains(AffectedTeam.THIS_TEAM)
+                                            && isPartOf(route, other.route())
                                     || AnswerSource.leadTo(
                                             route.names(), other.ackedFrom(), alert, recipients.get(), now)))
                     .findFirst()
                     .map(other -> team.acknowledged(other.ack(), other.ackedFrom()))
                     .orElse(team);
+        }
+
+        /** Whether a route is that of the same team, perhaps with fewer steps, as for its warnings. */
+        private static boolean isPartOf(AffectedTeam.TeamRoute route, AffectedTeam.TeamRoute other) {
+            return other.receivers().equals(route.receivers()) && other.names().containsAll(route.names());
         }
 
         /** Applies the acknowledgement of the whole cause, and the end of either kind. */

@@ -50,6 +50,11 @@ final class AnswerSource {
         return team;
     }
 
+    /** Whether the {@link #team}, which must be set, is one of some names or a receiver behind them. */
+    boolean namesOneOf(Alert alert, Collection<String> names) {
+        return names.contains(team) || leadTo(names, Set.of(team), alert, recipients, now);
+    }
+
     /** Whether a named team or the account's matchers decide for which teams of an alert it speaks, and not the person's name. */
     boolean isLimitedFor(Alert alert) {
         return team != null || !scope.allows(alert);

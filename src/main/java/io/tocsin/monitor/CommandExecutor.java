@@ -56,7 +56,10 @@ final class CommandExecutor {
         monitor.advance(at);
         if (command instanceof Command.Limited limited) {
             try {
-                return run(limited.command(), new Limits(limited.scope(), limited.team()), monitor.now());
+                return run(
+                        limited.command(),
+                        new Limits(scopeCheck().knowingNodes(limited.scope()), limited.team()),
+                        monitor.now());
             } catch (AccountScope.Refused outside) {
                 return CommandResult.forbidden(outside.getMessage());
             }
@@ -128,7 +131,7 @@ final class CommandExecutor {
             scopeCheck().onAlert(life, command, by, source);
             if (limits.team != null
                     && acknowledgements.teamsOf(life, by, source, null).isEmpty()
-                    && !alerts.affected().isRoutedTo(life, limits.team)) {
+                    && !alerts.affected().namesOwnRoute(life, source)) {
                 return CommandResult.unknownTeam(life, limits.team);
             }
         }

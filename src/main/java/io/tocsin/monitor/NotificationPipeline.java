@@ -91,7 +91,7 @@ final class NotificationPipeline {
             new TeamNotifications(notices, incidentReceivers, isPhone).plan(transitions, step.teamChanges(id));
         }
         NewLabelNotices.plan(notices, step.routesBeforeLabels(id), incidentReceivers);
-        SilencedCauseNotices.plan(notices, step.silencedTeams(id), incidentReceivers);
+        SilencedCauseNotices.plan(notices, transitions, step.silencedTeams(id), incidentReceivers);
         SilenceNotices.plan(notices, transitions, incidentReceivers);
         if (!transitions.isEmpty() && StandIns.concern(alert.life, recipients)) {
             new StandIns(notices, incidentReceivers).plan();

@@ -19,6 +19,13 @@ import java.util.stream.Stream;
  * in the step that carries the command out, so no label can change in between. A refusal is an {@link AccountScope.Refused}.
  */
 record ScopeCheck(String cluster, RuleSession session, AlertRegistry alerts, Acknowledgements acknowledgements) {
+    /** The same scope, which also looks at each node of an alert about several. */
+    AccountScope knowingNodes(AccountScope scope) {
+        return scope.withNodes(alert -> session.nodesOf(alert).stream()
+                .map(node -> labels(node).toList())
+                .toList());
+    }
+
     /** Checks a command about nodes. Any other kind of command without an alert is refused. */
     void onCluster(Command command, AccountScope scope) {
         if (!scope.isLimited()) {

@@ -5,8 +5,10 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Text;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,7 +26,17 @@ public final class AccountScope {
     private final List<List<LabelMatcher>> alternatives;
     private final List<MatcherSet> compiled;
 
+    private final Function<Alert, List<List<Map<String, String>>>> nodes;
+
     private AccountScope(String account, List<List<LabelMatcher>> alternatives) {
+        this(account, alternatives, alert -> List.of());
+    }
+
+    private AccountScope(
+            String account,
+            List<List<LabelMatcher>> alternatives,
+            Function<Alert, List<List<Map<String, String>>>> nodes) {
+        this.nodes = nodes;
         this.account = account;
         this.alternatives = alternatives;
         this.compiled = alternatives.stream().map(MatcherSet::of).toList();
@@ -72,6 +84,16 @@ public final class AccountScope {
         }
     }
 
+    /**
+     * The same scope, which allows an alert about several nodes only if it would for each of them. An outage of the teams web and db has
+     * no label {@code team}, so it satisfies {@code team!=db} by itself.
+     *
+     * @param ofAlert gives the label sets of each node of an alert, with the label {@code node}
+     */
+    public AccountScope withNodes(Function<Alert, List<List<Map<String, String>>>> ofAlert) {
+        return isLimited() ? new AccountScope(account, alternatives, ofAlert) : this;
+    }
+
     /** Whether the account has matchers. */
     public boolean isLimited() {
         return !alternatives.isEmpty();
@@ -89,7 +111,19 @@ public final class AccountScope {
 
     /** Whether it may respond to an alert. An alert about a node that two teams share belongs to both. */
     public boolean allows(Alert alert) {
-        return !isLimited() || compiled.stream().anyMatch(matchers -> matchers.matches(alert));
+        return !isLimited()
+                || compiled.stream().anyMatch(matchers -> matchers.matches(alert))
+                        && (alert.node() != null
+                                || nodes.apply(alert).stream()
+                                        .allMatch(sets -> sets.stream().anyMatch(set -> allowsOnNode(alert, set))));
+    }
+
+    /** The alert's own labels take precedence, as they do in an alert about that node. */
+    private boolean allowsOnNode(Alert alert, Map<String, String> ofNode) {
+        Map<String, String> labels = new HashMap<>(MatcherSet.labels(alert));
+        labels.putAll(ofNode);
+        labels.putAll(alert.ownLabels());
+        return allows(labels);
     }
 
     /** Whether an alert belongs to no other team too. */

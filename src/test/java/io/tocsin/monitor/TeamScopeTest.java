@@ -160,20 +160,83 @@ class TeamScopeTest extends SchedulesFixture {
                 .containsExactly("shop");
     }
 
+    /** Ann is on the routes of both teams, so her name alone would acknowledge for both. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void acknowledgementForOneTeamDoesNotCoverATeamThatIsAffectedLater(boolean byMatchers) {
+        start(
+                TABLE.replace("bob after 5m", "ann after 5m")
+                        .replace("boss after 7m", "ann after 7m")
+                        .replace("net,ann after 10m", "net,never"),
+                "net",
+                "shop",
+                "db");
+        Command ack = new Command.Acknowledge(switchFails("shop"), "ann", "", null, null);
+        AccountScope scope = AccountScope.of("ann", List.of(List.of(LabelMatcher.equal("team", "shop"))));
+        Command limited =
+                byMatchers ? Command.Limited.to(scope, ack) : new Command.Limited(ack, AccountScope.ALL, "shop");
+        fixture.command(at(2), limited.json());
+        fixture.restart(at(2.5));
+        put(3, "server", "db-1", "db", CRITICAL);
+        put(4, "server", "shop-2", "shop", WARNING);
+        assertThat(sent(12))
+                .filteredOn(one -> !one.equals("4 shop ACKNOWLEDGED switch"))
+                .containsExactly("2 shop ACKNOWLEDGED switch", "3 db FIRED switch", "10 ann-phone ESCALATED switch");
+    }
+
+    @Test
+    void teamThatIsNamedByTheReceiverOfItsPersonIsNotTakenForEverybody() {
+        String id = switchFails("shop", "db");
+        assertThat(sent(6)).containsExactly("6 bob-phone ESCALATED switch");
+        fixture.command(at(7), ack(id).json().put("for_team", "bob-phone"));
+        assertThat(fixture.alert("switch").state()).isEqualTo(AlertState.FIRING);
+        assertThat(sent(9)).contains("7 shop ACKNOWLEDGED switch", "8 boss ESCALATED switch");
+    }
+
     /** Silences from a minute until minute 60, by an account with {@code team=net}. */
     private void netSilences(double minute, String matcher) {
+        fixture.silence(at(minute), SilenceIndex.of(List.of(ofNet(minute, 60, matcher))));
+    }
+
+    private Silence ofNet(double minute, double until, String matcher) {
         List<LabelMatcher> own = List.of(LabelMatcher.equal("team", "net"));
         double second = at(minute);
-        Silence silence = new Silence(
-                "s",
+        return new Silence(
+                "s" + minute,
                 AccountScope.together(List.of(LabelMatcher.parse(matcher)), own),
                 MonitorFixture.at(second),
-                MonitorFixture.at(3600),
+                MonitorFixture.at(until * 60),
                 "eve",
                 "new firmware",
                 MonitorFixture.at(second),
                 own);
-        fixture.silence(second, SilenceIndex.of(List.of(silence)));
+    }
+
+    @Test
+    void teamsAreToldAgainIfALongerSilenceFollows() {
+        switchFails("db");
+        Silence first = ofNet(2, 60, "node=sw1");
+        fixture.silence(at(2), SilenceIndex.of(List.of(first)));
+        assertThat(sent(9)).containsExactly("2 db ACKNOWLEDGED switch");
+        fixture.silence(at(10), SilenceIndex.of(List.of(first, ofNet(10, 100_000, "node=sw1"))));
+        put(11, "server", "db-2", "db", CRITICAL);
+        assertThat(sent(90)).containsExactly("10 db ACKNOWLEDGED switch");
+    }
+
+    @Test
+    void incidentOfAnAlertThatFlapsOpensAgainWhenItsSilenceEnds() {
+        start("labels,receivers,escalate\nteam=net,net,never\n", "net");
+        Recipients all = fixture.monitor().recipients();
+        fixture.reconfigure(0, all, new OutputSettings(Map.of(), Set.of(), Set.of("net"), Map.of()));
+        for (int minute = 0; minute <= 90; minute++) {
+            put(minute, "switch", "loose", "net", minute % 2 == 0 ? CRITICAL : 0);
+            if (minute == 30) {
+                assertThat(fixture.alert("switch").suppression().kind()).isEqualTo(Suppression.Kind.FLAPPING);
+                sent(minute);
+                netSilences(minute, "node=loose");
+            }
+        }
+        assertThat(sent(90)).containsExactly("30 net ACKNOWLEDGED switch", "60 net FIRED switch");
     }
 
     @Test

@@ -41,9 +41,7 @@ public final class SilenceNotices {
         receivers.retainAll(recipients.receivers());
         receivers.removeAll(notices.paging().relieved());
         // an incident also goes on paging while its alert is a consequence, or is in a maintenance window
-        if (transitions.stream()
-                .anyMatch(
-                        one -> one.kind() == ChangeKind.ROUTED && silence.text().equals(one.detail()))) {
+        if (beginsIn(transitions, silence)) {
             receivers.stream()
                     .filter(incidentReceivers::contains)
                     .forEach(one -> notices.addInPlaceOfSkipped(
@@ -62,6 +60,13 @@ public final class SilenceNotices {
                 notices.add(new Notice(receiver, audience, news, Notice.Occasion.SILENCE));
             }
         }
+    }
+
+    /** Whether a silence has begun to hold an alert back in a step, perhaps in place of another one. */
+    static boolean beginsIn(List<Transition> transitions, Suppression silence) {
+        return transitions.stream()
+                .anyMatch(
+                        one -> one.kind() == ChangeKind.ROUTED && silence.text().equals(one.detail()));
     }
 
     /** A silence keeps the beginning of a suppression that it follows. Of those, only flapping has let people be paged. */

@@ -5,6 +5,8 @@ import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Suppression;
+import io.tocsin.model.Transition;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -20,10 +22,12 @@ public final class SilencedCauseNotices {
     /**
      * Adds the notices.
      *
+     * @param transitions what happened to the cause in the step
      * @param teams the keys of the teams to tell
      * @param incidentReceivers the names of the receivers that keep incidents
      */
-    public static void plan(Notices notices, Set<String> teams, Set<String> incidentReceivers) {
+    public static void plan(
+            Notices notices, List<Transition> transitions, Set<String> teams, Set<String> incidentReceivers) {
         Suppression silence = notices.life.alert().suppression();
         if (teams.isEmpty()
                 || !notices.life.alert().open()
@@ -50,7 +54,7 @@ public final class SilencedCauseNotices {
             incidents.removeAll(notices.heard());
             incidents.forEach(one -> notices.add(new Notice(one, routed, taken, Notice.Occasion.SILENCED_CAUSE)));
             receivers.removeAll(incidentReceivers);
-            if (team.ack() == null) {
+            if (team.ack() == null && !SilenceNotices.beginsIn(transitions, silence)) {
                 // they have been told already, for consequences of another severity
                 receivers.removeAll(notices.paging().relieved());
             }

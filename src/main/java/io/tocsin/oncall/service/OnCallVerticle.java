@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -183,13 +184,27 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
                 .compose(ended -> save(ended).map(saved -> encode(ended)));
     }
 
-    /** Fails unless an account is that of a person, or may change every rota that the person's absence changes. */
+    /** Fails unless an account is that of a person, or is on every rota and row that the person's absence changes. */
     private Future<Void> allowedPerson(String person, AccountScope scope) {
         if (!scope.isLimited() || person.equals(scope.account())) {
             return Future.succeededFuture();
         }
-        List<Future<Void>> rotas = onCall.settings().rotas().values().stream()
-                .filter(rota -> rota.members().contains(person))
+        Map<String, Rota> all = onCall.settings().rotas();
+        Predicate<String> leadsToAccount =
+                name -> scope.allowsRota(all.containsKey(name) ? all.get(name).members() : Set.of(name));
+        for (Map.Entry<String, Set<String>> row : rows.get().entrySet()) {
+            if (row.getValue().contains(person) && row.getValue().stream().noneMatch(leadsToAccount)) {
+                return failed(
+                        Failure.FORBIDDEN,
+                        row.getKey() + " names " + person + " but not " + scope.account()
+                                + "; an account with matchers enters an absence only for somebody whose rotas and rows it is on");
+            }
+        }
+        List<Future<Void>> rotas = all.values().stream()
+                .filter(rota -> rota.members().contains(person)
+                        || onCall.takeovers().stream()
+                                .anyMatch(one -> one.rota().equals(rota.name())
+                                        && one.person().equals(person)))
                 .map(rota -> allowed(rota.name(), scope))
                 .toList();
         return rotas.isEmpty()

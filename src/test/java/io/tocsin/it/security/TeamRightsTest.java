@@ -42,8 +42,8 @@ class TeamRightsTest {
 
     private static final String CONFIG = """
             rehearse: false
-            receivers: {web: {type: log}, db: {type: log}, ann: {type: log}, bob: {type: log}, dan: {type: log}, eve: {type: log}}
-            oncall: {rotas: {web-oncall: {people: [ann, bob]}, db-oncall: {people: [dan, eve]}}}
+            receivers: {web: {type: log}, db: {type: log}, ann: {type: log}, bob: {type: log}, dan: {type: log}, eve: {type: log}, cem: {type: log}}
+            oncall: {rotas: {web-oncall: {people: [ann, bob, cem]}, db-oncall: {people: [dan, eve]}}}
             collect: {checkins: {dump: {every: 1d, labels: {team: db}}}}
             """;
 
@@ -61,6 +61,7 @@ class TeamRightsTest {
             labels,receivers,escalate
             team=web,web,never
             team=db,db,never
+            team=dba,cem,never
             """;
 
     @TempDir
@@ -215,6 +216,29 @@ class TeamRightsTest {
                     .forEach(method -> calls.add(method.toUpperCase(Locale.ROOT) + " " + path));
         }
         return calls;
+    }
+
+    /** Bob and Cem are on Ann's rota, but their absences would also change who is paged for other teams. */
+    @Test
+    void colleagueWhoAlsoServesAnotherTeamEntersTheirOwnAbsence() {
+        Function<String, String> away = person -> as(
+                        "ann",
+                        "oncall",
+                        "away",
+                        "--person",
+                        person,
+                        "--until",
+                        Instant.now().plusSeconds(86_400).toString())
+                .err();
+        assertThat(away.apply("cem")).contains("routing/teams.csv:4 names cem but not ann");
+
+        String cover = http("dan")
+                .post("/api/v1/oncall/takeovers", JsonObject.of("rota", "db-oncall", "person", "bob", "for", "1h"))
+                .json()
+                .getString("id");
+        assertThat(away.apply("bob")).contains("ann is not on the rota db-oncall");
+        assertThat(http("dan").delete("/api/v1/oncall/takeovers/" + cover).status())
+                .isEqualTo(200);
     }
 
     @Test

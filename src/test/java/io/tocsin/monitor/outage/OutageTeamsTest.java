@@ -5,9 +5,11 @@ import static io.tocsin.monitor.outage.Site.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.ChangesBefore;
+import io.tocsin.model.LabelMatcher;
 import io.tocsin.monitor.SharedRulesFixture;
 import io.tocsin.monitor.outage.Site.Watched;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.silence.AccountScope;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -85,6 +87,21 @@ class OutageTeamsTest {
         die(servers(1, 6), 500);
         assertThat(site.problems()).isNotEmpty();
         assertThat(everything()).isEmpty();
+    }
+
+    /** The outage has neither a node nor a team, so it satisfies these matchers by itself. */
+    @ParameterizedTest
+    @ValueSource(strings = {"team!=db", "team=~web|", "node!~s00[1-3]"})
+    void accountThatLeavesATeamOutAcknowledgesTheirCommonOutageOnlyForItsOwn(String matcher) throws Exception {
+        open(TEAMS);
+        site.add(1, 40, SCRAPED, number -> number <= 3 ? "team=db" : "team=web");
+        die(servers(1, 6), 120);
+        site.clearMessages();
+        AccountScope scope = AccountScope.of("eve", List.of(List.of(LabelMatcher.parse(matcher))));
+        site.execute(Command.Limited.to(
+                scope, new Command.Acknowledge(site.problems().get(0).id(), "eve", null, null, null)));
+        site.run(700);
+        assertThat(everything()).containsExactly("bob-phone acknowledged", "ann-phone escalated");
     }
 
     @Test
