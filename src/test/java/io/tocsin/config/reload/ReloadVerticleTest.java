@@ -226,6 +226,8 @@ class ReloadVerticleTest {
         deploy();
         Eventually.await().until(() -> clock.next().isPresent());
         clock.advance(ReloadSchedule.EDITING);
+        // that look may have been planned while the time was still passing
+        clock.advance(untilNextLook());
         assertThat(untilNextLook()).isEqualTo(ReloadSchedule.LOOK_SELDOM);
 
         write(FILE, RULE.replace("85", "86"));
