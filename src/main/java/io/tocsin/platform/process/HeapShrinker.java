@@ -5,6 +5,8 @@ import com.sun.management.VMOption;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.LongSupplier;
 import javax.management.JMException;
 import javax.management.JMRuntimeException;
@@ -23,21 +25,25 @@ import org.slf4j.LoggerFactory;
 public final class HeapShrinker {
     static final Duration CHECK_EVERY = Duration.ofSeconds(20);
 
-    /** A heap that keeps growing back is needed, so it is not shrunk again and again. */
-    static final Duration AT_MOST_EVERY = Duration.ofMinutes(10);
+    /** The heap often grows once more after the first time, as series still arrive and the code is not yet optimized. */
+    static final Duration FIRST_PAUSE = Duration.ofSeconds(40);
+
+    /** A heap that keeps growing back is needed, so the pause doubles each time up to this length. */
+    static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
     /** A process that uses less than this share of one core is idle. Scraping a few thousand servers stays below it. */
     private static final double IDLE = 0.45;
 
-    /** After marking, G1 needs one collection to prepare the compaction, and a few to do it. */
-    static final int COLLECTIONS_TO_COMPACT = 4;
+    /** After marking, G1 needs one collection to prepare the compaction, and up to eight to do it. Marking again would cut that short. */
+    static final int COLLECTIONS_TO_COMPACT = 10;
 
     /** How much a heap must have grown before another collection is worth its time. */
     private static final double GROWN = 1.2;
 
-    /** In a fuller heap G1 would mark all objects again and again, as it begins to when 45 % are in use. */
-    private static final int FREE_PERCENT = 55;
+    /** G1 marks all objects again and again in a heap that is fuller than {@link #MARK_AT}, so it is left this much emptier. */
+    private static final int MARGIN_PERCENT = 5;
 
+    private static final String MARK_AT = "InitiatingHeapOccupancyPercent";
     private static final String MAX_FREE = "MaxHeapFreeRatio";
     private static final String MIN_FREE = "MinHeapFreeRatio";
 
@@ -45,7 +51,8 @@ public final class HeapShrinker {
     private final LongSupplier collections;
     private final Runnable shrink;
     private Duration cpuBefore = Duration.ZERO;
-    private Duration sinceShrunk = AT_MOST_EVERY;
+    private Duration sinceShrunk = Duration.ZERO;
+    private Duration pause = Duration.ZERO;
     private long shrunkBytes;
 
     /** The number of collections at which the heap is shrunk for the second time. */
@@ -86,7 +93,8 @@ public final class HeapShrinker {
     private static void shrink(HotSpotDiagnosticMXBean vm) {
         String usual = vm.getVMOption(MAX_FREE).getValue();
         int least = Integer.parseInt(vm.getVMOption(MIN_FREE).getValue());
-        vm.setVMOption(MAX_FREE, Integer.toString(Math.max(least, FREE_PERCENT)));
+        int free = 100 - Integer.parseInt(vm.getVMOption(MARK_AT).getValue()) + MARGIN_PERCENT;
+        vm.setVMOption(MAX_FREE, Integer.toString(Math.min(100, Math.max(least, free))));
         try {
             System.gc();
         } finally {
@@ -131,12 +139,15 @@ public final class HeapShrinker {
         boolean idle = cpu.minus(cpuBefore).toMillis() < IDLE * CHECK_EVERY.toMillis();
         cpuBefore = cpu;
         sinceShrunk = sinceShrunk.plus(CHECK_EVERY);
-        boolean grown = sinceShrunk.compareTo(AT_MOST_EVERY) >= 0 && heapBytes.getAsLong() > GROWN * shrunkBytes;
+        boolean grown = sinceShrunk.compareTo(pause) >= 0 && heapBytes.getAsLong() > GROWN * shrunkBytes;
         if (idle && (grown || collections.getAsLong() >= compactedAt)) {
             shrink.run();
             compactedAt = grown ? collections.getAsLong() + COLLECTIONS_TO_COMPACT : Long.MAX_VALUE;
             shrunkBytes = heapBytes.getAsLong();
             sinceShrunk = Duration.ZERO;
+            if (grown) {
+                pause = pause.isZero() ? FIRST_PAUSE : Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+            }
         }
     }
 }

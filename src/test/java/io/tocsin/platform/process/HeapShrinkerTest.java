@@ -33,10 +33,25 @@ class HeapShrinkerTest {
     void heapThatHasGrownAgainShrinksAfterAPause() {
         pass(HeapShrinker.CHECK_EVERY, IDLE);
         heap = 400;
-        pass(HeapShrinker.AT_MOST_EVERY.minus(HeapShrinker.CHECK_EVERY), IDLE);
+        pass(HeapShrinker.FIRST_PAUSE.minus(HeapShrinker.CHECK_EVERY), IDLE);
         assertThat(collections).isOne();
         pass(HeapShrinker.CHECK_EVERY, IDLE);
         assertThat(collections).isEqualTo(2);
+    }
+
+    @Test
+    void heapThatKeepsGrowingBackIsShrunkEveryTenMinutes() {
+        growBackFor(Duration.ofHours(1));
+        collections = 0;
+        growBackFor(Duration.ofHours(1));
+        assertThat(collections).isEqualTo(6);
+    }
+
+    private void growBackFor(Duration time) {
+        for (long check = 0; check < time.dividedBy(HeapShrinker.CHECK_EVERY); check++) {
+            heap = 400;
+            pass(HeapShrinker.CHECK_EVERY, IDLE);
+        }
     }
 
     @Test
