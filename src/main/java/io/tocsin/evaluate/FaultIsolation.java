@@ -15,12 +15,21 @@ import org.kie.api.runtime.KieSession;
  */
 record FaultIsolation(RuleSet rules, SessionFacts facts, AlertFacts alerts) {
     /**
-     * The rules that fail by themselves; empty if none does, or only together with others.
+     * The rules that fail by themselves. A rule may also fail only together with others, as on a reading that they derive. Then
+     * the result is the first of the named rules that is in force, or empty if there is none.
      *
+     * @param named the rules that the engine names, which are tried first
      * @param excluded rules that are not in force
      */
-    Set<String> culprits(Set<String> excluded) {
-        return culprits(rules.namesWithout(excluded));
+    Set<String> culprits(List<String> named, Set<String> excluded) {
+        List<String> inForce = named.stream()
+                .filter(name -> rules.rule(name) != null && !excluded.contains(name))
+                .toList();
+        Set<String> found = culprits(inForce);
+        if (found.isEmpty()) {
+            found = culprits(rules.namesWithout(excluded));
+        }
+        return found.isEmpty() && !inForce.isEmpty() ? Set.of(inForce.get(0)) : found;
     }
 
     private Set<String> culprits(List<String> suspects) {

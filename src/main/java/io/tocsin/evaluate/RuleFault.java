@@ -2,6 +2,7 @@ package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.FailedRule;
 import io.tocsin.evaluate.parse.RuleProblem;
+import java.util.List;
 
 /**
  * A rule failed. If {@link RuleSession#fire} throws it, or if it is made of an exception that another method of the session
@@ -10,11 +11,15 @@ import io.tocsin.evaluate.parse.RuleProblem;
 public final class RuleFault extends Exception {
     private static final long serialVersionUID = 1;
 
-    private final String rule;
+    private final List<String> suspects;
 
     RuleFault(String rule, String message, Throwable cause) {
+        this(List.of(rule), message, cause);
+    }
+
+    private RuleFault(List<String> suspects, String message, Throwable cause) {
         super(message, cause);
-        this.rule = rule;
+        this.suspects = suspects;
     }
 
     /** A constraint or a right side that threw, or that overflowed the stack, as some patterns do on long text. */
@@ -33,8 +38,13 @@ public final class RuleFault extends Exception {
         return new RuleFault(rule, message, null);
     }
 
-    /** The rule that failed; null if the engine does not name it. */
+    /** The rule that failed; null if the engine names none, or several. */
     public String rule() {
-        return rule;
+        return suspects.size() == 1 ? suspects.get(0) : null;
+    }
+
+    /** The rules that the engine names: several if they have the same constraint. */
+    List<String> suspects() {
+        return suspects;
     }
 }

@@ -547,13 +547,14 @@ public final class RuleSession implements AutoCloseable {
     /**
      * Goes on without the rules that failed: in a new session with all facts, to be fired.
      *
-     * @param rule the rule that failed; null to find it by trying
+     * @param fault if it does not name exactly one rule, the rules are found by trying
      * @return the rules that are excluded in addition; empty if none fails when tried
      */
-    public Set<String> quarantine(String rule) {
+    public Set<String> quarantine(RuleFault fault) {
         Instant now = now();
-        Set<String> culprits =
-                rule != null ? Set.of(rule) : new FaultIsolation(rules, facts, alerts).culprits(quarantined);
+        Set<String> culprits = fault.rule() != null
+                ? Set.of(fault.rule())
+                : new FaultIsolation(rules, facts, alerts).culprits(fault.suspects(), quarantined);
         Set<String> all = new HashSet<>(quarantined);
         all.addAll(culprits);
         quarantined = Set.copyOf(all);

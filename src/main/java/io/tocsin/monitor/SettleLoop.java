@@ -185,9 +185,9 @@ final class SettleLoop {
     void quarantine(RuleFault fault) {
         Set<String> culprits;
         try {
-            culprits = session.quarantine(fault.rule());
+            culprits = session.quarantine(fault);
         } catch (RuntimeException | StackOverflowError again) {
-            culprits = session.quarantine(RuleFault.of(again).rule());
+            culprits = session.quarantine(RuleFault.of(again));
         }
         counters.addFault(culprits, fault.getMessage());
         if (culprits.isEmpty() && ++unexplainedFaults > MAX_UNEXPLAINED_FAULTS) {

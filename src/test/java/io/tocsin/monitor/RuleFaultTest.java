@@ -198,6 +198,32 @@ class RuleFaultTest {
     }
 
     @Test
+    void rulesThatShareAThrowingConstraintAreQuarantinedIfTheyReachIt() throws Exception {
+        String guarded = THROWS_IN_CONSTRAINT
+                .replace("bad constraint", "a guarded one")
+                .replace("HealthCheck(", "HealthCheck(durationMs != null, ");
+        open(guarded + THROWS_IN_CONSTRAINT, THROWS_IN_CONSTRAINT.replace("bad constraint", "its copy"));
+        batch(check("n1", "c", 10, true));
+        assertThat(fixture.monitor().session().quarantined()).containsExactlyInAnyOrder("bad constraint", "its copy");
+        assertQuarantined("its copy", "bad1.drl:2");
+        assertBatchEvaluated();
+        assertOtherRulesContinue();
+    }
+
+    @Test
+    void rulesThatShareAConstraintThatThrowsOnADerivedReadingAreQuarantined() throws Exception {
+        String divides = """
+                rule "%s" when $m : Metric(name == "depth", 100 / (int) value > 1000)
+                then insertLogical(Finding.of("depth_high", $m).warning("high")); end
+                """;
+        open(divides.formatted("first") + divides.formatted("second"), DERIVES_UNLESS_HIGH);
+        batch(metric("n1", "raw", 10, 0));
+        assertThat(fixture.monitor().session().quarantined()).containsExactlyInAnyOrder("first", "second");
+        assertBatchEvaluated();
+        assertOtherRulesContinue();
+    }
+
+    @Test
     void constraintThatOverflowsTheStackIsQuarantined() throws Exception {
         open(OVERFLOWS_THE_STACK);
         batch(check("n1", "c", 10, true, Map.of("output", "ab".repeat(30_000))));

@@ -1,27 +1,35 @@
 package io.tocsin.evaluate.engine;
 
-import java.util.regex.Matcher;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.kie.api.runtime.rule.ConsequenceException;
 
-/** Names the rule that an exception of the engine is about. */
+/** Names the rules that an exception of the engine is about. */
 public final class FailedRule {
-    /** How the engine names the rule of a constraint that threw: it has no field for it. */
-    private static final Pattern NAME = Pattern.compile("\\[Rule \"([^\"]+)\"|Rule:? \"([^\"]+)\"");
+    /** How the engine names the rules of a constraint that threw: it has no field for them. */
+    private static final Pattern NAME = Pattern.compile("(?:Rule:? |\\G(?<=\"), )\"([^\"]+)\"");
 
     private FailedRule() {}
 
-    /** The rule's name; null if neither the exception nor its causes tell it. */
-    public static String of(Throwable thrown) {
+    /**
+     * The names; empty if neither the exception nor its causes tell any. For a constraint, the engine names up to ten rules that
+     * have it, as in {@code [Rule "a", "b" in x.drl] [Rule "c" in y.drl]}. They need not all fail: "a" may be quarantined already,
+     * or test for null first.
+     */
+    public static List<String> of(Throwable thrown) {
         if (thrown instanceof ConsequenceException consequence && consequence.getRule() != null) {
-            return consequence.getRule().getName();
+            return List.of(consequence.getRule().getName());
         }
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            Matcher name = NAME.matcher(String.valueOf(cause.getMessage()));
-            if (name.find()) {
-                return name.group(1) != null ? name.group(1) : name.group(2);
+            List<String> names = NAME.matcher(String.valueOf(cause.getMessage()))
+                    .results()
+                    .map(name -> name.group(1))
+                    .distinct()
+                    .toList();
+            if (!names.isEmpty()) {
+                return names;
             }
         }
-        return null;
+        return List.of();
     }
 }

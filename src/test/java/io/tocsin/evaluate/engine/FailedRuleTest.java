@@ -48,7 +48,7 @@ class FailedRuleTest {
             session.fireAllRules();
         });
         assertThat(thrown).isNotNull();
-        return FailedRule.of(thrown);
+        return String.join(" + ", FailedRule.of(thrown));
     }
 
     @Test
@@ -67,9 +67,14 @@ class FailedRuleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"it failed, ", "'[Rule \"a b\" in x.drl]', a b"})
+    @CsvSource({
+        "it failed, ''",
+        "'[Rule \"a b\" in x.drl]', a b",
+        "'name in (\"x\", \"y\") in [Rule \"a\", \"b\" in x.drl] [Rule \"c\" in y.drl]', a + b + c"
+    })
     void messageOfAnyCauseMayNameIt(String message, String rule) {
-        assertThat(FailedRule.of(new IllegalStateException("outer", new ArithmeticException(message))))
+        assertThat(String.join(
+                        " + ", FailedRule.of(new IllegalStateException("outer", new ArithmeticException(message)))))
                 .isEqualTo(rule);
     }
 }
