@@ -267,6 +267,23 @@ class ClientCommandsTest {
     }
 
     @Test
+    void missingTokenIsNotTakenForAnUnknownAlert() {
+        api.answer("/api/v1/alerts/0123456789ab-1", 401, "{\"error\":\"a token is needed\"}");
+        Result result = cli.ask(api, "ack", "0123456789ab-1");
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.err()).contains("requires a token").doesNotContain("no alert");
+    }
+
+    @Test
+    void statusWithoutATokenSaysWhyItsFiguresAreMissing() {
+        api.answer("/-/ready", 200, "{\"ready\":true}")
+                .answer("/api/v1/rules", 401, "{\"error\":\"a token is needed\"}");
+        Result result = cli.ask(api, "status");
+        assertThat(result.code()).isZero();
+        assertThat(result.err()).contains("requires a token");
+    }
+
+    @Test
     void memberOfAnEarlierVersionNeedsTheWholeId() {
         api.answer("/api/v1/alerts", 400, "{\"error\":\"parameter \\\"id\\\" is unknown\"}");
         assertThat(cli.ask(api, "why", "ab12").err()).contains("earlier version", "whole id");

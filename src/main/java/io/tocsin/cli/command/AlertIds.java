@@ -45,8 +45,14 @@ public final class AlertIds {
         if (prefix.isEmpty()) {
             throw Exit.failure("the alert id is empty; ./tocsin alerts lists the open alerts");
         }
-        if (api.request("/api/v1/alerts/" + ApiClient.encode(prefix)).status() == 200) {
+        String path = "/api/v1/alerts/" + ApiClient.encode(prefix);
+        ApiClient.Response whole = api.request(path);
+        if (whole.status() == 200) {
             return prefix;
+        }
+        if (whole.denied()) {
+            // throws the member's reason: without a token, an alert that exists must not be called unknown
+            api.document(path, whole);
         }
         // an id with a number is whole: …-1 does not stand for …-12, a later alert
         if (!prefix.matches("[0-9a-f]{1,12}-?")) {

@@ -78,7 +78,12 @@ public final class ApiClient {
     }
 
     /** A complete response of any status. */
-    public record Response(int status, String body) {}
+    public record Response(int status, String body) {
+        /** Whether the token is missing, is not valid, or has too low a role. */
+        public boolean denied() {
+            return status == 401 || status == 403;
+        }
+    }
 
     /** Gets a JSON document; throws {@link Exit} on an error status. */
     public JsonNode get(String path) {

@@ -61,7 +61,22 @@ public final class StatusCommand extends RemoteCommand {
                 List.of(),
                 () -> text.lines(status.set("open_problems", problems(api, status.path("open_alerts"))))
                         .forEach(reply::styled));
+        if (isReady && !status.path("rules").isObject()) {
+            explainDenial(api, "/api/v1/rules");
+        }
         return isReady ? 0 : Exit.NEGATIVE;
+    }
+
+    /** Says why the figures are missing if the token is the reason. The exit code stays, as readiness needs no token. */
+    private void explainDenial(ApiClient api, String path) {
+        ApiClient.Response response = api.request(path);
+        if (response.denied()) {
+            try {
+                api.document(path, response);
+            } catch (Exit denial) {
+                terminal.err().println(denial.getMessage());
+            }
+        }
     }
 
     private static JsonNode readiness(String body) {
