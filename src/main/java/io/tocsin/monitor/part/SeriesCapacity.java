@@ -23,8 +23,8 @@ public final class SeriesCapacity {
     private static final Duration OVER_AFTER = Duration.ofMinutes(5);
 
     /**
-     * A series that no rule reads takes a quarter of this. The rest is room for its reading while all series are listed, and for its
-     * fact when a rule begins to read it.
+     * A series that no rule reads takes a quarter of this. The rest is room for its reading while all series are listed. It is
+     * not enough for a rule that begins to read all of them, as each then takes about 1,200 bytes.
      */
     private static final int HEAP_BYTES_PER_SERIES = 1000;
 
