@@ -183,14 +183,21 @@ public final class SilenceCommand extends CommandGroup {
             }
         }
 
+        private List<String> namedNodes() {
+            return matchers.stream()
+                    .filter(matcher -> matcher.startsWith("node="))
+                    .map(matcher -> matcher.replaceFirst("node=~?", ""))
+                    .toList();
+        }
+
         private boolean namesNodes() {
-            return matchers.stream().anyMatch(matcher -> matcher.startsWith("node="));
+            return !namedNodes().isEmpty();
         }
 
         private void printNodes(JsonNode preview) {
             int count = preview.path("nodes").asInt(-1);
             if (count == 0 && namesNodes()) {
-                reply.warn(NO_NODE);
+                reply.warn(noNode(preview));
             } else if (count > 0) {
                 reply.line("covers " + Text.counted(count, "node") + ":");
                 for (JsonNode node : preview.path("node_list")) {
@@ -203,11 +210,22 @@ public final class SilenceCommand extends CommandGroup {
             }
         }
 
+        /** For an account with {@code team=web}, {@code node=db-1} matches no node although db-1 exists. */
+        private String noNode(JsonNode preview) {
+            if (!preview.has("account_matchers")) {
+                return NO_NODE;
+            }
+            return "warning: your account adds " + String.join(" ", Json.texts(preview.path("account_matchers")))
+                    + ", and no known node matches that too, so the alerts of " + String.join(" ", namedNodes())
+                    + " are not covered; see Nodes in the web UI for names and labels";
+        }
+
         /** The silence is in force, so it is no failure if this cannot be told. */
         private void warnOfUnknownNodes(JsonNode body) {
             try {
-                if (api().post(PREVIEW, body).path("nodes").asInt(-1) == 0) {
-                    reply.warn(NO_NODE);
+                JsonNode preview = api().post(PREVIEW, body);
+                if (preview.path("nodes").asInt(-1) == 0) {
+                    reply.warn(noNode(preview));
                 }
             } catch (Exit unknown) {
                 reply.note("could not check whether it matches a node: " + unknown.getMessage());

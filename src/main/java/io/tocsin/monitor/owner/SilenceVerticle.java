@@ -218,7 +218,11 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     public Future<JsonObject> preview(JsonObject request, AccountScope scope) {
         List<LabelMatcher> asked = SilenceRequest.matchers(request);
         try {
-            return preview(AccountScope.together(asked, scope.forSilence(asked)));
+            List<LabelMatcher> ofAccount = scope.forSilence(asked);
+            return preview(AccountScope.together(asked, ofAccount))
+                    .map(found -> ofAccount.isEmpty()
+                            ? found
+                            : found.put("account_matchers", SilenceJson.matchers(ofAccount)));
         } catch (AccountScope.Refused outside) {
             return failed(Failure.FORBIDDEN, outside.getMessage());
         }

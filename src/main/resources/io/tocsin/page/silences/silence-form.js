@@ -158,7 +158,7 @@ function matching(matchers) {
   loadPreview(matchers);
   const { data, error } = preview;
   if (!data) return html`<p class=${error ? 'tone-crit' : 'muted'}>${error ? `${capitalize(error.message)}.` : 'Checking what it matches…'}</p>`;
-  if (data.nodes === 0 && data.alerts === 0) return html`<p class="tone-warn"><strong>It matches no known node and no open alert.</strong> Check the spelling. A node must be named in full.</p>`;
+  if (data.nodes === 0 && data.alerts === 0) return html`<p class="tone-warn"><strong>It matches no known node and no open alert.</strong> ${data.account_matchers ? `Your account adds ${data.account_matchers.join(' ')}, so other alerts are not covered. ` : ''}Check the spelling. A node must be named in full.</p>`;
   const nodes = (data.node_list ?? []).slice(0, SHOWN_NODES);
   const alerts = (data.alert_ids ?? []).map((id) => live.alerts.get(id)).filter(Boolean).slice(0, SHOWN_ALERTS);
   const more = (count) => (count > 0 ? html`<li class="small">and ${formatCount(count)} more</li>` : nothing);

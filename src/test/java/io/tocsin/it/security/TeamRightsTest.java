@@ -271,6 +271,17 @@ class TeamRightsTest {
     }
 
     @Test
+    void silenceOfAnotherTeamsNodeSaysWhyItCoversNothing() {
+        alert("fan", "db-5", "db");
+
+        for (String option : List.of("--dry-run", "--for=1h")) {
+            assertThat(as("ann", "silence", "add", "node=db-5", option).err())
+                    .contains("your account adds team=\"web\"", "the alerts of db-5 are not covered")
+                    .doesNotContain("compare the name");
+        }
+    }
+
+    @Test
     void terminalAsksSomebodyUnknownForTheTeamAndAScriptSaysThatItCountedForAll() {
         String cause = alert("switch", "sw1", "net");
         alert("server", "web-4", "web");
