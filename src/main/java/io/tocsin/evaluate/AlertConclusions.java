@@ -250,6 +250,17 @@ public final class AlertConclusions {
         });
     }
 
+    /** The names to which a rule routes an alert as it is written, before the configuration replaces those of a default rule. */
+    public List<String> writtenNames(String alertId, String rule) {
+        List<String> names = new ArrayList<>();
+        for (Drawn one = newest.get(alertId); one != null; one = one.older) {
+            if (one.conclusion instanceof Route route && one.rule.equals(rule)) {
+                names.add(route.receiver());
+            }
+        }
+        return names;
+    }
+
     /** All names that an alert can reach. Those of one rule or row come first, and the rota of the default escalation comes last. */
     public Stream<String> namesBeside(String alertId, String rule) {
         List<String> own = new ArrayList<>();

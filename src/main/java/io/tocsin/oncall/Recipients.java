@@ -314,6 +314,12 @@ public final class Recipients {
                 : names;
     }
 
+    /** Whether a name is among those of {@link #ofDefaultRule} only because of {@code defaults: 4}. */
+    public boolean isAddedByDefaults(String name, String nameInRule) {
+        return ofDefaultRule(nameInRule).contains(name)
+                && !byKeyAlerts(nameInRule).contains(name);
+    }
+
     private List<String> byKeyAlerts(String name) {
         Map<String, DefaultRoute> routes = settings.defaultRoutes();
         if (routes.isEmpty() || !DefaultRoute.NAMES.contains(name)) {

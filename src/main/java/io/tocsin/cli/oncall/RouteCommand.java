@@ -244,8 +244,12 @@ public final class RouteCommand extends CommandGroup {
             reply.fitted(reply.ansi().bold(time(step, "at", "EEE HH:mm") + "  " + Text.clean(what(step))));
             for (JsonNode to : step.path("to")) {
                 line("  → " + who(to) + (receivers(to).equals(who(to)) ? "" : ": " + receivers(to)));
-                reply.fitted("      " + reply.ansi().faint(rule(to.path("rule"))));
+                reply.fitted("      " + reply.ansi().faint(reason(to)));
             }
+        }
+
+        private static String reason(JsonNode to) {
+            return to.has("setting") ? Json.text(to, "setting") : rule(to.path("rule"));
         }
 
         private static String who(JsonNode to) {
@@ -279,7 +283,7 @@ public final class RouteCommand extends CommandGroup {
             String when = time(step, "at", "EEE HH:mm");
             String what = what(step);
             for (JsonNode to : step.path("to")) {
-                table.row(when, what, who(to), receivers(to), rule(to.path("rule")));
+                table.row(when, what, who(to), receivers(to), reason(to));
                 when = "";
                 what = "";
             }

@@ -1,6 +1,7 @@
 package io.tocsin.monitor.simulate;
 
 import io.tocsin.bus.AlertJson;
+import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
@@ -28,6 +29,7 @@ import java.util.TreeSet;
 final class PreviewSteps {
     private static final int MOST_ESCALATIONS = 100;
     private static final int MOST_STEPS = 20;
+    private static final String BY_DEFAULTS = "defaults: 4 sends critical alerts to oncall";
 
     private final RuleSet rules;
     private final Recipients recipients;
@@ -262,13 +264,22 @@ final class PreviewSteps {
             String unreached = !recipients.isOnCall(named.name)
                     ? "not configured"
                     : person == null ? "no one is on call" : "has no receiver";
-            return new JsonObject()
+            JsonObject to = new JsonObject()
                     .put("name", named.name)
                     .put("person", person)
                     .put("receivers", receivers)
                     .put("unreached", behind.isEmpty() ? unreached : null)
                     .put("for", consequence == null ? null : name(routed))
                     .put("rule", AlertJson.rule(rules.ref(named.rule)));
+            return isAddedByDefaults(named) ? to.put("setting", BY_DEFAULTS) : to;
+        }
+
+        /** The rota rides on the rule "critical goes to PagerDuty", whose name would explain nothing. */
+        private boolean isAddedByDefaults(Named named) {
+            AlertConclusions concluded = monitor.session().concluded();
+            return concluded.isFallback(named.rule)
+                    && concluded.writtenNames(named.alertId, named.rule).stream()
+                            .anyMatch(written -> recipients.isAddedByDefaults(named.name, written));
         }
     }
 }

@@ -97,6 +97,20 @@ class RouteCommandTest {
     }
 
     @Test
+    void pageToTheRotaIsExplainedByTheDefaultsAndNotByPagerDuty() throws IOException {
+        Files.copy(Path.of("rules/routing/pagerduty.drl"), project.resolve("rules/routing/pagerduty.drl"));
+        Files.writeString(project.resolve("tocsin.yaml"), """
+                defaults: 4
+                receivers: {ann: {type: log}, pagerduty: {type: log}}
+                oncall: {rotas: {oncall: {people: [ann]}}}
+                """);
+
+        assertThat(lines("severity=critical"))
+                .contains("oncall (ann) | ann | defaults: 4 sends critical alerts to oncall")
+                .anyMatch(line -> line.startsWith("pagerduty |") && line.endsWith("routing/pagerduty.drl:11"));
+    }
+
+    @Test
     void printsInTimeZoneAndSaysIfAtWasReadInAnother() {
         Result result = run("team=db", "--at", "sat 03:00", "--set", "time_zone=Asia/Tokyo");
         assertThat(result.out()).contains("fires Sat 2026-01-03 11:00 Asia/Tokyo");
