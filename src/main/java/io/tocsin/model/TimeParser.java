@@ -48,6 +48,8 @@ public record TimeParser(ZoneId zone, Instant now) {
             + " \"2026-03-01 03:10\" or 2026-03-01T03:10:00+01:00";
     private static final String COMING =
             "times such as 18:00, \"sat 18:00\", \"tomorrow 09:00\", \"2026-03-01 09:00\" or 2026-03-01T09:00:00+01:00";
+    private static final String PLANNED = COMING + ", or days such as today, tomorrow or 2026-03-01";
+    private static final List<String> COMING_DAYS = List.of("today", "tomorrow");
 
     /** An offset is named like {@code UTC} or {@code UTC+02:00}, not like {@code Z}. */
     public TimeParser {
@@ -62,6 +64,11 @@ public record TimeParser(ZoneId zone, Instant now) {
     /** Whether a text is nothing but a date. */
     public static boolean isDate(String text) {
         return DATE.matcher(text.strip()).matches();
+    }
+
+    /** Whether {@link #start} and {@link #end} take a text as a whole day: a date, {@code today} or {@code tomorrow}. */
+    public static boolean isDay(String text) {
+        return isDate(text) || COMING_DAYS.contains(text.strip().toLowerCase(Locale.ROOT));
     }
 
     /** An instant to the minute, as it can be typed again: {@code 2026-12-28 09:00 CET}. */
@@ -101,7 +108,7 @@ public record TimeParser(ZoneId zone, Instant now) {
     }
 
     /**
-     * The start of something that is planned, as for {@link #coming}, or the beginning of a date. A date with a time that is skipped
+     * The start of something that is planned, as for {@link #coming}, or the beginning of {@link #isDay a day}. A date with a time that is skipped
      * or occurs twice is refused, as a guess could be wrong by an hour. So is the form of ISO 8601 without an offset, by which a
      * program usually means UTC.
      */
@@ -116,15 +123,18 @@ public record TimeParser(ZoneId zone, Instant now) {
 
     private Instant planned(String field, String text, Instant after, boolean end) {
         String words = text.strip();
-        return read(field, text, COMING, () -> isDate(words) ? day(words, end) : forward(words, after, true));
+        return read(field, text, PLANNED, () -> isDay(words) ? day(words, end) : forward(words, after, true));
     }
 
     private Instant beforeThisMinute() {
         return now.truncatedTo(ChronoUnit.MINUTES).minusNanos(1);
     }
 
-    private Instant day(String date, boolean end) {
-        return LocalDate.parse(date).plusDays(end ? 1 : 0).atStartOfDay(zone).toInstant();
+    private Instant day(String text, boolean end) {
+        LocalDate day = isDate(text)
+                ? LocalDate.parse(text)
+                : LocalDate.ofInstant(now, zone).plusDays(COMING_DAYS.indexOf(text.toLowerCase(Locale.ROOT)));
+        return day.plusDays(end ? 1 : 0).atStartOfDay(zone).toInstant();
     }
 
     /** A time that is well-formed and names no single instant. The message follows what was found. */

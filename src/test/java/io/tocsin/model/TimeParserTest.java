@@ -32,6 +32,8 @@ class TimeParserTest {
             fri 15:00                     | 2026-12-25T14:00:00Z
             Saturday 22:00                | 2026-12-19T21:00:00Z
             tomorrow 09:00                | 2026-12-19T08:00:00Z
+            today                         | 2026-12-17T23:00:00Z
+            Tomorrow                      | 2026-12-18T23:00:00Z
             2026-12-28                    | 2026-12-27T23:00:00Z
             2026-12-28 09:00              | 2026-12-28T08:00:00Z
             2026-12-28 24:00              | 2026-12-28T23:00:00Z
@@ -51,6 +53,7 @@ class TimeParserTest {
             01:00          | 2026-12-29T00:00:00Z
             22:00          | 2026-12-29T21:00:00Z
             wed 09:00      | 2026-12-30T08:00:00Z
+            today          | 2026-12-18T23:00:00Z
             2026-12-31     | 2026-12-31T23:00:00Z
             tomorrow 09:00 | 2026-12-19T08:00:00Z
             """)
@@ -69,6 +72,7 @@ class TimeParserTest {
             2026-02-30 09:00       | allowed: times such as
             28.12.2026 09:00       | allowed: times such as
             someday 09:00          | allowed: times such as
+            yesterday              | or days such as today, tomorrow or 2026-03-01
             25:00                  | allowed: times such as
             2h ago                 | allowed: times such as
             +10000-01-01T00:00:00Z | allowed: times such as

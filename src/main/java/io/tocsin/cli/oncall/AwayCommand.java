@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  ./tocsin oncall away --from 2027-07-05 --until 2027-07-18",
+            "  ./tocsin oncall away --until tomorrow",
             "  ./tocsin oncall away --person bob --until \"mon 09:00\"",
             "  ./tocsin oncall away --end 3f2a"
         })

@@ -115,7 +115,7 @@ final class SwapRequest {
     private Shift during(String field, String text, List<Shift> own) {
         Instant start = times.start(field, text);
         Instant first = start.isBefore(present) && start.plusSeconds(60).isAfter(present) ? present : start;
-        Instant last = TimeParser.isDate(text) ? times.end(field, text, start).minusNanos(1) : first;
+        Instant last = TimeParser.isDay(text) ? times.end(field, text, start).minusNanos(1) : first;
         return own.stream()
                 .filter(one -> one.to().isAfter(first) && !one.from().isAfter(last))
                 .reduce((earlier, later) -> later)

@@ -116,6 +116,13 @@ class AbsencesTest {
     }
 
     @Test
+    void somebodyWhoIsIllIsAwayFromTodayUntilTomorrow() throws Exception {
+        start(false);
+        assertThat(run("oncall", "away", "--from", "today", "--until", "tomorrow", "--by", "ann"))
+                .contains("ann is away from 2026-03-24 12:00 CET until 2026-03-26 00:00 CET");
+    }
+
+    @Test
     void gapIsWarnedOfAndMistakesAreRefused() throws Exception {
         start(true);
         assertThat(run("oncall", "away", "--from", "2026-03-28", "--until", "2026-03-26", "--by", "ann"))
