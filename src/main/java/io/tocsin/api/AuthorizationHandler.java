@@ -6,6 +6,7 @@ import io.tocsin.api.access.AuditEvent;
 import io.tocsin.api.access.AuditWriter;
 import io.tocsin.api.access.Credentials;
 import io.tocsin.api.access.Identity;
+import io.tocsin.bus.Failure;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
@@ -166,11 +167,16 @@ final class AuthorizationHandler {
     private void auditWhenDone(RoutingContext ctx, Caller caller, String action) {
         ctx.addEndHandler(done -> {
             int status = ctx.response().getStatusCode();
-            AuditEvent.Outcome outcome = done.failed() || status >= 500 || caller.hasFailed()
+            AuditEvent.Outcome outcome = done.failed() || status >= 500
                     ? AuditEvent.Outcome.FAILED
-                    : status >= 400 ? AuditEvent.Outcome.REFUSED : AuditEvent.Outcome.OK;
+                    : status >= 400 ? AuditEvent.Outcome.REFUSED : caller.outcome();
             String target = caller.target() == null ? ctx.pathParam("id") : caller.target();
-            auditor.write(caller.auditEvent(action, target, outcome, caller.detail()));
+            String detail = caller.detail();
+            // other errors may quote what was sent, such as a telephone number
+            if (status == Failure.FORBIDDEN && ctx.failure() != null) {
+                detail = Responses.fault(ctx, ctx.failure()).getMessage() + (detail == null ? "" : "; " + detail);
+            }
+            auditor.write(caller.auditEvent(action, target, outcome, detail));
         });
     }
 }

@@ -113,11 +113,13 @@ final class BulkRoutes {
 
     /** The audit log has an entry for each alert, as after a command for it alone, and one for the request. */
     private void audit(RoutingContext ctx, String action, Result result) {
-        AuditEvent.Outcome outcome = result.done()
-                ? AuditEvent.Outcome.OK
-                : result.fault.status() >= 500 ? AuditEvent.Outcome.FAILED : AuditEvent.Outcome.REFUSED;
+        AuditEvent.Outcome outcome = result.done() ? AuditEvent.Outcome.OK : outcomeOfFault(result.fault.status());
         auditor.write(Caller.of(ctx)
                 .auditEvent(action, result.id, outcome, result.done() ? null : result.fault.getMessage()));
+    }
+
+    private static AuditEvent.Outcome outcomeOfFault(int status) {
+        return status >= 500 ? AuditEvent.Outcome.FAILED : AuditEvent.Outcome.REFUSED;
     }
 
     private void silence(RoutingContext ctx) {
@@ -174,12 +176,22 @@ final class BulkRoutes {
         return ids;
     }
 
-    /** The audit entry of the request says for how many of its alerts it was carried out. */
+    /** The audit entry of the request says for how many of its alerts it was carried out, and why not for the first other one. */
     private static void respond(RoutingContext ctx, Future<JsonObject> answer) {
         Caller caller = Caller.of(ctx);
         String before = caller.detail() == null ? "" : caller.detail() + ", ";
         Responses.send(ctx, answer.map(json -> {
-            caller.auditDetails(caller.target(), before + json.getLong("done") + " done");
+            long done = json.getLong("done");
+            JsonObject leftOut = json.getJsonArray("results").stream()
+                    .map(JsonObject.class::cast)
+                    .filter(result -> result.containsKey("error"))
+                    .findFirst()
+                    .orElse(null);
+            String why = leftOut == null ? "" : "; " + leftOut.getString("error");
+            caller.auditDetails(caller.target(), before + done + " done" + why);
+            if (done == 0 && leftOut != null) {
+                caller.auditOutcome(outcomeOfFault(leftOut.getInteger("status")));
+            }
             return json;
         }));
     }

@@ -31,7 +31,7 @@ final class Caller {
     private String claimed;
     private String target;
     private String detail;
-    private boolean failed;
+    private AuditEvent.Outcome outcome = AuditEvent.Outcome.OK;
 
     private Caller(String client, boolean https) {
         this.client = client;
@@ -118,12 +118,17 @@ final class Caller {
 
     /** Has the command audited as failed, for a route that reports a failure in the body of a successful response. */
     void auditFailure(String why) {
-        failed = true;
+        auditOutcome(AuditEvent.Outcome.FAILED);
         detail = why;
     }
 
-    boolean hasFailed() {
-        return failed;
+    /** Sets the outcome that the audit entry has if the response is a successful one. */
+    void auditOutcome(AuditEvent.Outcome outcome) {
+        this.outcome = outcome;
+    }
+
+    AuditEvent.Outcome outcome() {
+        return outcome;
     }
 
     /** Whether the request comes from an account. */

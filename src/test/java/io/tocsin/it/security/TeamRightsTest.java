@@ -282,6 +282,22 @@ class TeamRightsTest {
     }
 
     @Test
+    void refusedSilenceIsAuditedAsRefusedWithItsReason() {
+        String id = alert("swap", "db-6", "db");
+        as("ann", "silence", "add", id, "--for", "1h");
+        as("ann", "silence", "add", "team=db", "node=db-6", "--for", "1h");
+
+        for (String what : List.of("alert " + id, "a silence of team=\"db\" node=\"db-6\"")) {
+            await().untilAsserted(() -> assertThat(
+                            http("root").get("/api/v1/audit?action=silence").json().getJsonArray("entries").stream())
+                    .map(entry -> (JsonObject) entry)
+                    .map(entry -> entry.getString("outcome") + ": " + entry.getString("detail"))
+                    .anyMatch(line -> line.startsWith("refused: ")
+                            && line.contains("ann may change only what matches team=\"web\", and " + what)));
+        }
+    }
+
+    @Test
     void terminalAsksSomebodyUnknownForTheTeamAndAScriptSaysThatItCountedForAll() {
         String cause = alert("switch", "sw1", "net");
         alert("server", "web-4", "web");
