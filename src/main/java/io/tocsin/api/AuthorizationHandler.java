@@ -62,8 +62,10 @@ final class AuthorizationHandler {
         return !scope.isLimited()
                 ? Future.succeededFuture()
                 : route.touched().apply(ctx).map(labels -> {
-                    if (!scope.allows(labels)) {
-                        throw Caller.forbidden(scope.refusal(HttpFault.quoted(ctx.pathParam("id"))));
+                    try {
+                        scope.requireOwnLabels(HttpFault.quoted(ctx.pathParam("id")), labels);
+                    } catch (AccountScope.Refused outside) {
+                        throw Caller.forbidden(outside);
                     }
                     return null;
                 });

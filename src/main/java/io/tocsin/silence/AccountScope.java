@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -137,6 +138,31 @@ public final class AccountScope {
                 || compiled.stream()
                         .anyMatch(
                                 matchers -> matchers.matches(name -> labels.getOrDefault(SentLabels.plain(name), "")));
+    }
+
+    /**
+     * Refuses something whose own labels do not show that it may be changed. A job on a node satisfies {@code team!=db} only if it has
+     * a label {@code team}, because its alert would otherwise get that of the node, which is not known here.
+     *
+     * @param what is changed, for the message
+     * @throws Refused unless it may be changed
+     */
+    public void requireOwnLabels(String what, Map<String, String> labels) {
+        if (!allows(labels)) {
+            throw refusal(what);
+        }
+        String node = labels.getOrDefault("node", "");
+        Predicate<String> isKnown = name -> labels.containsKey(name) || MatcherSet.OWN.contains(name);
+        List<List<LabelMatcher>> decided = alternatives.stream()
+                .filter(own ->
+                        own.stream().map(one -> SentLabels.plain(one.name())).allMatch(isKnown))
+                .toList();
+        if (isLimited()
+                && !node.isEmpty()
+                && (decided.isEmpty() || !new AccountScope(account, decided).allows(labels))) {
+            throw new Refused(Text.clean(account + " may change only what matches " + this + ", and " + what
+                    + " leaves such a label to its node " + node + "; give it that label in the configuration"));
+        }
     }
 
     /** Whether it may end or replace a silence: its own, or one that can match nothing outside this scope. */

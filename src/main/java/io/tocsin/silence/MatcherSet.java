@@ -48,7 +48,7 @@ public final class MatcherSet {
     public static final MatcherSet ANY = new MatcherSet(List.of());
 
     /** What every alert has, beside its labels. */
-    private static final List<String> OWN = List.of("alertname", "cluster", "node", "subject", "severity");
+    static final List<String> OWN = List.of("alertname", "cluster", "node", "subject", "severity");
 
     /** A value that no label has. */
     private static final String UNUSUAL = "\u0001?";

@@ -44,7 +44,7 @@ class TeamRightsTest {
             rehearse: false
             receivers: {web: {type: log}, db: {type: log}, ann: {type: log}, bob: {type: log}, dan: {type: log}, eve: {type: log}, cem: {type: log}}
             oncall: {rotas: {web-oncall: {people: [ann, bob, cem]}, db-oncall: {people: [dan, eve]}}}
-            collect: {checkins: {dump: {every: 1d, labels: {team: db}}}}
+            collect: {checkins: {dump: {every: 1d, labels: {team: db}}, vacuum: {every: 1d, node: db-7}, cache: {every: 1d, node: web-7, labels: {team: web}}}}
             """;
 
     private static final String RULES = """
@@ -81,6 +81,7 @@ class TeamRightsTest {
         token("script", "responder");
         token("ann", "responder", "--match", "team=web");
         token("dan", "responder", "--match", "team=db");
+        token("not-db", "responder", "--match", "team!=db");
         token("Dan", "responder", "--match", "team=db");
         token("web-deploy", "ingest", "--match", "team=web");
         token("db-deploy", "ingest", "--match", "team=db");
@@ -295,6 +296,21 @@ class TeamRightsTest {
                     .anyMatch(line -> line.startsWith("refused: ")
                             && line.contains("ann may change only what matches team=\"web\", and " + what)));
         }
+    }
+
+    @Test
+    void jobWithoutALabelMayBelongToTheTeamOfItsNode() {
+        await().until(
+                        () -> http("root").get("/api/v1/checkins").body(),
+                        all -> all.contains("vacuum") && all.contains("cache"));
+
+        HttpCaller.Answer refused = http("not-db").post("/api/v1/checkins/vacuum/token", new JsonObject());
+        assertThat(refused.status()).isEqualTo(403);
+        assertThat(refused.body()).contains("leaves such a label to its node db-7");
+        assertThat(http("not-db")
+                        .post("/api/v1/checkins/cache/token", new JsonObject())
+                        .status())
+                .isEqualTo(200);
     }
 
     @Test
