@@ -33,7 +33,7 @@ record ReportedChanges(RuleSession session, AlertRegistry alerts, AlertEvidence 
     CommandResult report(Command.ReportChange report, Instant now) {
         Map<AlertKey, Finding> findings = new LinkedHashMap<>();
         for (String name : report.nodes()) {
-            Finding finding = Finding.of(Change.REPORTED, nodeOf(session, name))
+            Finding finding = Finding.of(Change.REPORTED, nodeOf(name))
                     .change(report.message())
                     .context("reported_by", report.by())
                     .quietFor(OPEN_FOR)
@@ -66,7 +66,7 @@ record ReportedChanges(RuleSession session, AlertRegistry alerts, AlertEvidence 
     }
 
     /** A script may say {@code web-1} for the node {@code web-1.example.org}, or the other way round. */
-    static String nodeOf(RuleSession session, String name) {
+    private String nodeOf(String name) {
         NodeNames names = session.sources().names();
         Set<String> meant = session.knowsNode(name) ? Set.of() : names.meant(name);
         return meant.size() == 1 ? meant.iterator().next() : name;

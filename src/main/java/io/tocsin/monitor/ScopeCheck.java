@@ -5,7 +5,6 @@ import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Life;
-import io.tocsin.model.Rules;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.silence.AccountScope;
 import java.util.HashMap;
@@ -35,15 +34,6 @@ record ScopeCheck(String cluster, RuleSession session, AlertRegistry alerts, Ack
             requireWholeNode(forget.node(), scope);
         } else if (command instanceof Command.HandsOffNode off) {
             requireWholeNode(off.node(), scope);
-        } else if (command instanceof Command.ReportChange change) {
-            // a team also deploys to the nodes that it shares with others
-            List<String> others = change.nodes().stream()
-                    .filter(name ->
-                            labels(ReportedChanges.nodeOf(session, name)).noneMatch(scope::allows))
-                    .toList();
-            if (!others.isEmpty()) {
-                throw scope.refusal("node " + Rules.some(others));
-            }
         } else {
             throw scope.refusal("this command");
         }

@@ -158,7 +158,6 @@ class AccessTest {
     @Test
     void everyChangingRouteSaysHowItTreatsMatchersAndTheseTakeNoRoleAway() throws Exception {
         accounts.addToken(TestAccounts.tokenLine("web", "responder") + " match:team=web");
-        accounts.addToken(TestAccounts.tokenLine("deploy", "ingest") + " match:team=web");
         api.start(accounts.http());
         for (String call : served()) {
             HttpRoute route = api.calls().get(call.replace("HEAD", "GET"));
@@ -172,9 +171,6 @@ class AccessTest {
             assertThat(request(own, token("web")).statusCode() != 403)
                     .as("%s as a responder with matchers", call)
                     .isEqualTo(expectedToBeAllowed(Role.RESPONDER, call));
-            assertThat(request(own, token("deploy")).statusCode() != 403)
-                    .as("%s as ingest with matchers", call)
-                    .isEqualTo(expectedToBeAllowed(Role.INGEST, call));
         }
     }
 

@@ -50,6 +50,10 @@ final class AccountMatchers {
             throw new IllegalArgumentException(
                     "an admin may do everything, and so takes no matchers; give the account the role responder");
         }
+        if (role == Role.INGEST) {
+            throw new IllegalArgumentException(
+                    "the role ingest may send readings and alerts for any team, and so takes no matchers; leave them out");
+        }
         for (LabelMatcher matcher : matchers) {
             if (!Text.isClean(matcher.toString()) || matcher.toString().chars().anyMatch(Character::isWhitespace)) {
                 throw new IllegalArgumentException(

@@ -62,6 +62,7 @@ class AccountFileTest {
             shop ingest                         | has 2 words
             shop ingest sha256:00               | the third word is not sha256:
             shop ingest SHA expires=soon        | "expires=soon" is not an expiry; expected expires=TIME
+            shop ingest SHA match:team=a        | the role ingest may send readings and alerts for any team
             shop ingest SHA until=2027          | "until=2027" is not an expiry
             """)
     void wrongLineOfATokenIsReported(String line, String what) throws Exception {

@@ -35,9 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two teams with accounts on a real appliance: ann has {@code team=web}, and dan has {@code team=db}. */
 @Slow
 class TeamRightsTest {
-    /** The changing calls that touch nothing of a team, or that need no account or that of an admin. */
+    /** The changing calls that touch nothing of a team, or that need no account or one whose role takes no matchers. */
     private static final String OF_NO_TEAM = "/-/reload|/mcp|/answer/.*|/v1/metrics|/api/v2/alerts|/api/v1/("
-            + "telemetry|write|otlp/.*|webhooks/.*|checkin/.*|session|slack/actions|pagerduty/events|phone/events"
+            + "telemetry|changes|write|otlp/.*|webhooks/.*|checkin/.*|session|slack/actions|pagerduty/events|phone/events"
             + "|receivers/.*/test|push/.*|oncall/people/[^/]*/(ways|phone.*|test)|notes/.*|alerts/.*/notes)";
 
     private static final String CONFIG = """
@@ -83,8 +83,6 @@ class TeamRightsTest {
         token("dan", "responder", "--match", "team=db");
         token("not-db", "responder", "--match", "team!=db");
         token("Dan", "responder", "--match", "team=db");
-        token("web-deploy", "ingest", "--match", "team=web");
-        token("db-deploy", "ingest", "--match", "team=db");
         tocsin = new LocalAppliance(home, rules)
                 .config(CONFIG)
                 .set("accounts.tokens_file=" + home.resolve("tokens"))
@@ -126,17 +124,16 @@ class TeamRightsTest {
     private JsonObject onlyDb(String call, String id, JsonObject body, int status) {
         tried.add(call);
         String path = call.split(" ")[1].replace("{cluster}", "default").replaceAll("\\{\\w+}", id);
-        boolean ingest = path.endsWith("/changes");
         Function<String, HttpCaller.Answer> send = name -> call.startsWith("POST")
                 ? http(name).post(path, body)
                 : http(name).delete(path);
 
-        HttpCaller.Answer refused = send.apply(ingest ? "web-deploy" : "ann");
+        HttpCaller.Answer refused = send.apply("ann");
         int refusal = path.contains("/bulk/")
                 ? refused.json().getJsonArray("results").getJsonObject(0).getInteger("status")
                 : refused.status();
         assertThat(refusal).as("%s by web: %s", call, refused.body()).isEqualTo(403);
-        HttpCaller.Answer done = send.apply(ingest ? "db-deploy" : "dan");
+        HttpCaller.Answer done = send.apply("dan");
         assertThat(done.status()).as("%s by db: %s", call, done.body()).isEqualTo(status);
         assertThat(done.body()).as(call).doesNotContain("may change only");
         return done.body().isEmpty() ? null : done.json();
@@ -169,7 +166,6 @@ class TeamRightsTest {
         onlyDb("POST /api/v1/bulk/resolve", id, ids);
         onlyDb("POST /api/v1/bulk/silence", id, ids.put("for", "1h"));
 
-        onlyDb("POST /api/v1/changes", "", JsonObject.of("nodes", JsonArray.of("db-1"), "message", "deployed"));
         String off = onlyDb("POST /api/v1/clusters/{cluster}/nodes/{node}/hands-off", "db-1", none);
         onlyDb("POST /api/v1/alerts/{id}/resolve", off, none);
         onlyDb("POST /api/v1/clusters/{cluster}/nodes/{node}/forget", "db-1", none);
@@ -331,6 +327,26 @@ class TeamRightsTest {
 
         // root would go on responding for db
         assertThat(as("script", "ack", cause).err()).contains("is acknowledged for all teams, also for web");
+    }
+
+    @Test
+    void tokenThatSendsReadingsTakesNoMatchers() {
+        Path file = home.resolve("other-tokens");
+        PackagedJar.Result made = LocalAppliance.command(
+                Map.of(),
+                "token",
+                "create",
+                "shop",
+                "--role",
+                "ingest",
+                "--match",
+                "team=web",
+                "--file",
+                file.toString());
+
+        assertThat(made.code()).isNotZero();
+        assertThat(made.err()).contains("for any team, and so takes no matchers");
+        assertThat(file).doesNotExist();
     }
 
     @Test
