@@ -1,4 +1,4 @@
-# expect: 5:5: unknown key "\u001b[31mat"; allowed here: at, routes, takeover, send, every, ack, unack, escalate, resolve, silence, restart, expect
+# expect: 5:5: unknown key "\u001b[31mat"; allowed here: at, routes, takeover, away, send, every, ack, unack, escalate, resolve, silence, restart, expect
 cases:
 - name: "a\e[31m"
   timeline:
