@@ -46,7 +46,7 @@ final class Manual {
     final List<Event.Firing> firings;
     final Episodes episodes;
     final Readings readings;
-    private final DaysOffManual daysOff;
+    final DaysOffManual daysOff;
     private final Map<String, List<String>> rotas;
     private final List<Event.Silence> silences;
     private final List<Event.Takeover> takeovers;

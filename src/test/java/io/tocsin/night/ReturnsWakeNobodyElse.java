@@ -73,7 +73,17 @@ final class ReturnsWakeNobodyElse implements Invariant {
     private static boolean mayHear(Manual manual, Route route, Row.Step step, String receiver) {
         return route.shippedSteps()
                 || !manual.night.all(Event.Takeover.class).isEmpty()
+                || step.to().stream().anyMatch(name -> standsIn(manual, name, receiver))
                 || manual.isOn(Set.of(new Route(null, step.to(), List.of(), false, 0)), receiver);
+    }
+
+    /** Whether a receiver may get the step of a lead who is away, as it belongs to that lead's rota. */
+    private static boolean standsIn(Manual manual, String name, String receiver) {
+        return manual.rotaOf(name).isEmpty()
+                && manual.daysOff.isEverAway(name)
+                && manual.members(DaysOffManual.rotaOf(name)).stream()
+                        .map(Installation::phone)
+                        .anyMatch(receiver::equals);
     }
 
     /** Whether nothing has happened to an episode that starts its steps again. */
