@@ -36,6 +36,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -76,13 +77,20 @@ final class BusConnection {
                 ? reached.localAddress()
                 : InetAddress.getByName(settings.host()).getHostAddress();
         Config config = config(settings, host, reached.members());
+        AtomicReference<String> oldest = new AtomicReference<>();
         BusConnection connection = null;
         try {
             connection = new BusConnection(
                     key == null
                             ? Hazelcast.newHazelcastInstance(config)
                             : PatchedHazelcast.start(
-                                    config, key, peer -> log.log(Level.DEBUG, "refused a connection: " + peer)));
+                                    config,
+                                    key,
+                                    peer -> log.log(Level.DEBUG, "refused a connection: " + peer),
+                                    oldest::set));
+            if (oldest.get() != null) {
+                throw new IllegalStateException(oldest.get() + ", the oldest process of the cluster, has another key");
+            }
             // the oldest process looks for separated members, also for those that did not answer just now
             settings.members()
                     .forEach(member ->

@@ -20,6 +20,7 @@ import static com.hazelcast.spi.properties.ClusterProperty.SOCKET_NO_DELAY;
 import static com.hazelcast.spi.properties.ClusterProperty.SOCKET_RECEIVE_BUFFER_SIZE;
 import static com.hazelcast.spi.properties.ClusterProperty.SOCKET_SEND_BUFFER_SIZE;
 
+import com.hazelcast.cluster.Address;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.BuildInfoProvider;
@@ -29,6 +30,7 @@ import com.hazelcast.instance.impl.DefaultNodeExtension;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
+import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import com.hazelcast.internal.networking.Channel;
 import com.hazelcast.internal.networking.ChannelInitializer;
 import com.hazelcast.internal.networking.HandlerStatus;
@@ -58,15 +60,23 @@ import javax.net.ssl.SSLContext;
 public final class PatchedHazelcast {
     private PatchedHazelcast() {}
 
+    /** Starts a member whose caller need not know why it is alone. */
+    public static HazelcastInstance start(Config config, MemberKey key, Consumer<String> refused) {
+        return start(config, key, refused, oldest -> {});
+    }
+
     /**
      * Starts a member; blocks until it has joined the members that it found.
      *
      * @param key null for plain connections
      * @param refused gets a sentence for each connection that is closed for want of the key, such as {@code 10.0.0.9 has no key}. It
      *     must not block
+     * @param apart gets the {@code host:port} of the oldest process of their cluster if the keys keep this one from joining that. It
+     *     then starts a cluster of its own
      * @throws IllegalStateException if the class path has another version of Hazelcast than {@link CommonHazelcastConfig#VERSION}
      */
-    public static HazelcastInstance start(Config config, MemberKey key, Consumer<String> refused) {
+    public static HazelcastInstance start(
+            Config config, MemberKey key, Consumer<String> refused, Consumer<String> apart) {
         String found = BuildInfoProvider.getBuildInfo().getVersion();
         if (!found.equals(CommonHazelcastConfig.VERSION)) {
             throw new IllegalStateException("Hazelcast " + found + " is on the class path, only "
@@ -81,7 +91,7 @@ public final class PatchedHazelcast {
                             @Override
                             public Function<EndpointQualifier, ChannelInitializer> createChannelInitializerFn(
                                     ServerContext context) {
-                                ChannelInitializerFunction channels = new Channels(context, node, tls, refused);
+                                ChannelInitializerFunction channels = new Channels(context, node, tls, refused, apart);
                                 channels.init();
                                 return channels;
                             }
@@ -95,13 +105,15 @@ public final class PatchedHazelcast {
         private final Node node;
         private final SSLContext tls;
         private final Consumer<String> refused;
+        private final Consumer<String> apart;
 
-        Channels(ServerContext context, Node node, SSLContext tls, Consumer<String> refused) {
+        Channels(ServerContext context, Node node, SSLContext tls, Consumer<String> refused, Consumer<String> apart) {
             super(context, node.getConfig());
             this.context = context;
             this.node = node;
             this.tls = tls;
             this.refused = refused;
+            this.apart = apart;
         }
 
         @Override
@@ -159,6 +171,22 @@ public final class PatchedHazelcast {
                     && connection.getRemoteAddress() != null
                     && !node.getClusterService().isJoined()) {
                 context.onFailedConnection(connection.getRemoteAddress());
+                // a process that refuses our key answers the handshake, and then just closes the connection
+                if (!late && channel.lastReadTimeMillis() > 0) {
+                    context.submitAsync(() -> startApartIfOldest(connection.getRemoteAddress()));
+                }
+            }
+        }
+
+        /**
+         * Only the oldest process admits others, and Hazelcast gives up the start if the rest name one that it cannot join. An
+         * application that still has the former key is such a process, once all members have restarted for a change of the key.
+         */
+        private void startApartIfOldest(Address peer) {
+            ClusterServiceImpl cluster = node.getClusterService();
+            if (peer.equals(cluster.getMasterAddress()) && !cluster.isJoined()) {
+                apart.accept(peer.getHost() + ":" + peer.getPort());
+                cluster.getClusterJoinManager().setThisMemberAsMaster();
             }
         }
 

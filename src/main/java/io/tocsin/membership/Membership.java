@@ -27,7 +27,9 @@ import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +60,10 @@ public final class Membership {
 
     private MembersSeen seen = MembersSeen.all();
     private volatile MemberKey key;
+
+    /** The oldest process of the others, if its key has kept this member from joining them; it may be an application. */
+    private volatile String refusingOldest;
+
     private volatile Vertx vertx;
     private volatile HazelcastInstance hazelcast;
     private volatile RepairingClusterManager manager;
@@ -159,17 +165,11 @@ public final class Membership {
     private void join(Config config, CompletableFuture<Vertx> done) {
         RefusedPeers refused = new RefusedPeers(registry, self.nanos());
         try {
-            hazelcast = PatchedHazelcast.start(config, key, refused);
+            hazelcast = PatchedHazelcast.start(config, key, refused, this::startsApart);
             // also those that did not respond: Hazelcast looks for them every few seconds and merges the clusters
             config.getNetworkConfig().getJoin().getTcpIpConfig().setMembers(settings.members());
         } catch (RuntimeException e) {
-            // such as an application with a former key that is the oldest process, whose consent every join needs
-            IllegalStateException failure = startFailure(e);
-            done.completeExceptionally(
-                    refused.latest() == null
-                            ? failure
-                            : new IllegalStateException(
-                                    failure.getMessage() + "; a connection was refused: " + refused.latest(), e));
+            done.completeExceptionally(startFailure(e, refused));
             return;
         }
         manager = new RepairingClusterManager(hazelcast);
@@ -179,8 +179,17 @@ public final class Membership {
                 .onSuccess(clustered -> completeJoin(clustered, done))
                 .onFailure(failure -> {
                     hazelcast.getLifecycleService().terminate();
-                    done.completeExceptionally(startFailure(failure));
+                    done.completeExceptionally(startFailure(failure, refused));
                 });
+    }
+
+    private void startsApart(String oldest) {
+        refusingOldest = oldest;
+        log.error(
+                LogFamily.FAILURE,
+                "❌ {}, the oldest process of the cluster, has another key, so this member runs apart from the others; stop"
+                        + " that process, or give it the same key",
+                Text.clean(oldest));
     }
 
     private static Thread start(String name, Runnable work) {
@@ -212,7 +221,11 @@ public final class Membership {
      * @return a text for the user; null if the keys are not the reason
      */
     public String keyProblem(Collection<String> places) {
-        return settings.enabled() ? MemberGreetings.of(places, key).keyProblem() : null;
+        Set<String> asked = new LinkedHashSet<>(places);
+        if (refusingOldest != null && !places.isEmpty()) {
+            asked.add(refusingOldest);
+        }
+        return settings.enabled() ? MemberGreetings.of(asked, key).keyProblem() : null;
     }
 
     /** Whether this process is part of its cluster; always true if the bus is local. */
@@ -375,7 +388,8 @@ public final class Membership {
         return member.getAddress().getHost() + ":" + member.getAddress().getPort();
     }
 
-    private IllegalStateException startFailure(Throwable failure) {
+    /** Vert.x registers listeners with every process of the cluster, so one with another key makes its start time out. */
+    private IllegalStateException startFailure(Throwable failure, RefusedPeers refused) {
         Throwable root = failure;
         while (root.getCause() != null) {
             root = root.getCause();
@@ -389,6 +403,7 @@ public final class Membership {
         }
         return new IllegalStateException(
                 "hazelcast: the member could not be started at " + Text.clean(settings.host()) + ":" + settings.port()
+                        + (refused.latest() == null ? "" : " (a connection was refused: " + refused.latest() + ")")
                         + ": " + Text.clean(root.getMessage()),
                 failure);
     }

@@ -2,7 +2,10 @@ package io.tocsin.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
@@ -26,6 +29,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -159,6 +163,67 @@ class KeyedMembersTest {
         await().untilAsserted(() -> assertThat(
                         MemberGreetings.of(List.of(members[0].address()), key).keyProblem())
                 .contains("has another key"));
+    }
+
+    /** An application that runs through the first round of a change is then the oldest process, which admits all others. */
+    @Test
+    void oldestApplicationWithTheFormerKeyKeepsNoMemberFromStarting() throws Exception {
+        int[] ports = {FreePorts.free(), FreePorts.free()};
+        int shopPort = FreePorts.free();
+        HazelcastInstance shop = application(shopPort);
+        MemberKey next = key.rotated();
+        Membership changing = member(next, ports[0], shopPort, ports[1]);
+        of(changing.start());
+        await().until(() -> changing.size() == 2);
+        assumeTrue(isOldest(shop), "on a busy machine, the two can start apart and merge the other way round");
+
+        // on a busy machine, a member can take the other one for frozen, and then never learns of the application
+        Membership finished = await().until(
+                        () -> {
+                            Membership one = member(next.withoutFormer(), ports[1], ports);
+                            of(one.start());
+                            String problem = one.keyProblem(List.of(changing.address()));
+                            if (problem != null && problem.startsWith("127.0.0.1:" + shopPort + " has another key")) {
+                                return one;
+                            }
+                            of(one.stop());
+                            return null;
+                        },
+                        Objects::nonNull);
+        assertThat(finished.size()).isEqualTo(1);
+        assertThat(finished.keyProblem(List.of())).isNull();
+
+        shop.shutdown();
+        await().until(() -> finished.size() == 2);
+    }
+
+    @Test
+    void startThatAYoungerApplicationWithTheFormerKeyHoldsUpNamesIt() throws Exception {
+        int[] ports = {FreePorts.free(), FreePorts.free()};
+        int shopPort = FreePorts.free();
+        MemberKey next = key.rotated();
+        Membership changing = member(next, ports[0], ports);
+        of(changing.start());
+        HazelcastInstance shop = application(shopPort, ports[0]);
+        await().until(() -> changing.size() == 2);
+        assumeFalse(isOldest(shop), "on a busy machine, the two can start apart and merge the other way round");
+
+        await().untilAsserted(() -> {
+            Membership finished = member(next.withoutFormer(), ports[1], ports);
+            Throwable failure = catchThrowable(() -> of(finished.start()));
+            of(finished.stop());
+            assertThat(failure).hasMessageContaining("could not be started").hasMessageContaining("has another key");
+        });
+    }
+
+    private HazelcastInstance application(int port, int... members) {
+        Config config = config(port, members).setLiteMember(true);
+        config.getMemberAttributeConfig().getAttributes().remove(MemberAnnouncer.VERSION);
+        return hazelcast(config, key);
+    }
+
+    private static boolean isOldest(HazelcastInstance process) {
+        return process.getCluster().getMembers().iterator().next().localMember();
     }
 
     @Test
