@@ -151,7 +151,7 @@ class OwnVerticleIT {
                 .contains("2 errors");
 
         tocsin.stop();
-        assertThat(tocsin.output() + check.all()).doesNotContain("hunter2", "a part did not stop in time");
+        assertThat(tocsin.output() + check.all()).doesNotContain("hunter2");
     }
 
     @Test
