@@ -2,6 +2,7 @@ package io.tocsin.night;
 
 import static io.tocsin.night.Span.MINUTE;
 
+import io.tocsin.model.ChangeKind;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
@@ -120,6 +121,8 @@ final class FlappingCausesHideNothing implements Invariant {
         return manual.transcript.messages.stream()
                 .filter(call -> call.alert() == alert && call.calls())
                 .findFirst()
+                // with a row that says nobody, the first message is a step of an alert that was let through minutes ago
+                .filter(call -> call.change() != ChangeKind.ESCALATED || NobodyElseIsNotified.isRelease(call))
                 .filter(call -> manual.transcript.alerts.values().stream()
                         .anyMatch(cause -> isSureCause(cause, alert) && explains(manual, cause, call)))
                 .map(call -> Violation.unwanted("a consequence is notified too early", call));
