@@ -7,11 +7,12 @@ import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceUsage;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -89,45 +90,16 @@ final class LabelSources {
             } else if (reading instanceof HealthCheck check && check.labels().isEmpty()) {
                 // a probe may have had labels before
                 found.putIfAbsent(CHECK + check.checkName(), new Found(null, true, one.wasFresh, one.lastReport));
-            } else if (isOfInferred(one)) {
+            } else if (one.wasFresh && !abstains(one)) {
                 others.computeIfAbsent(process(reading), any -> new Inferred(reading))
                         .add(one);
             }
         });
-        Map<String, Inferred> giving = new HashMap<>(others);
-        giving.entrySet()
-                .removeIf(one -> !one.getKey().isEmpty()
-                        && (targets.contains(one.getKey()) || one.getValue().isRelayed()));
-        share(node, giving);
-        others.forEach((process, series) -> found.put(
-                SERIES + process,
-                new Found(giving.containsKey(process) ? series.labels() : Map.of(), false, true, series.lastReport)));
-        return found;
-    }
-
-    private static boolean isOfInferred(Series one) {
-        boolean ofCheck = declares(one.reading)
-                || one.reading instanceof HealthCheck check && check.labels().isEmpty();
-        return !ofCheck && one.wasFresh && !abstains(one);
-    }
-
-    /** Finds the labels that the series of some sources share. The series are not kept, as most are copies of packed ones. */
-    private static void share(SourceState node, Map<String, Inferred> sources) {
-        if (sources.values().stream().anyMatch(source -> source.hasStale)) {
-            eachOf(node, sources, Inferred::noteKind);
-        }
-        if (!sources.isEmpty()) {
-            eachOf(node, sources, Inferred::share);
-        }
-    }
-
-    private static void eachOf(SourceState node, Map<String, Inferred> sources, BiConsumer<Inferred, Series> action) {
-        node.eachSeries(one -> {
-            Inferred source = isOfInferred(one) ? sources.get(process(one.reading)) : null;
-            if (source != null) {
-                action.accept(source, one);
-            }
+        others.forEach((process, series) -> {
+            boolean gives = process.isEmpty() || !targets.contains(process) && !series.isRelayed();
+            found.put(SERIES + process, new Found(gives ? series.labels() : Map.of(), false, true, series.lastReport));
         });
+        return found;
     }
 
     /** Whether the name of a source is that of a health check. */
@@ -198,13 +170,14 @@ final class LabelSources {
     /** What is known of the series with one {@code job} and {@code instance}. */
     private static final class Inferred {
         private final Reading any;
-        private final Map<String, Long> lastOfKind = new HashMap<>();
+        private final List<Series> series = new ArrayList<>();
         private long lastReport = Long.MIN_VALUE;
         private boolean passedOn;
         private boolean describesHost;
         private boolean hasLabels;
-        private boolean hasStale;
-        private Map<String, String> shared;
+
+        /** The last report of each kind of series; null until it is needed, as that takes each key apart. */
+        private Map<String, Long> lastOfKind;
 
         private Inferred(Reading any) {
             this.any = any;
@@ -216,7 +189,7 @@ final class LabelSources {
                     || one.reading instanceof Metric metric && metric.name().equals(PUSHED);
             describesHost |= one.reading instanceof ResourceUsage;
             hasLabels |= !one.reading.labels().isEmpty();
-            hasStale |= !one.fresh;
+            series.add(one);
         }
 
         /** Whether series without a target on their node come from a Pushgateway, or from an exporter that runs elsewhere. */
@@ -225,27 +198,34 @@ final class LabelSources {
             return passedOn || !describesHost && address.matches() && !NodeNames.areOne(address.group(1), any.node());
         }
 
-        void noteKind(Series one) {
-            lastOfKind.merge(one.reading.kind(), one.lastReport, Math::max);
-        }
-
-        void share(Series one) {
-            // the series of a node that dies turn stale one after the other, and none of them is replaced
-            if (!one.fresh && lastOfKind.get(one.reading.kind()) > (one.lastReport + one.expiresAt) / 2) {
-                return;
+        /** The series of a node that dies turn stale one after the other, and none of them is replaced. */
+        private boolean isReplaced(Series one) {
+            if (one.fresh) {
+                return false;
             }
-            Map<String, String> labels = one.reading.labels();
-            if (shared == null) {
-                shared = new HashMap<>(labels);
-            } else {
-                shared.entrySet().removeIf(label -> !label.getValue().equals(labels.get(label.getKey())));
+            if (lastOfKind == null) {
+                lastOfKind = new HashMap<>();
+                series.forEach(each -> lastOfKind.merge(each.reading.kind(), each.lastReport, Math::max));
             }
+            return lastOfKind.get(one.reading.kind()) > (one.lastReport + one.expiresAt) / 2;
         }
 
         /** The labels that all series share, without series that others of their kind have replaced; null if none has labels. */
         Map<String, String> labels() {
             if (!hasLabels) {
                 return null;
+            }
+            Map<String, String> shared = null;
+            for (Series one : series) {
+                Map<String, String> labels = one.reading.labels();
+                if (shared != null && labels.entrySet().containsAll(shared.entrySet()) || isReplaced(one)) {
+                    continue;
+                }
+                if (shared == null) {
+                    shared = new HashMap<>(labels);
+                } else {
+                    shared.entrySet().removeIf(label -> !label.getValue().equals(labels.get(label.getKey())));
+                }
             }
             return shared == null ? Map.of() : ofNode(shared);
         }
