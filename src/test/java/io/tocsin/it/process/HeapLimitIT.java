@@ -15,8 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +38,8 @@ class HeapLimitIT {
     private ProcessAppliance appliance;
     private int next;
 
+    /** To fill the largest heap takes two minutes of CPU time, which three other tests at the same time stretch to six or more. */
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     @ParameterizedTest(name = "{0} MB")
     @ValueSource(ints = {256, 512, 1024})
     void newSeriesAreRefusedInTimeAndExistingOnesGoOn(int megabytes) {
