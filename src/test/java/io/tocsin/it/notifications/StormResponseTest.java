@@ -358,16 +358,18 @@ class StormResponseTest {
             sets.put("hazelcast.port", Integer.toString(port));
             startMember(sets);
         }
-        await().untilAsserted(() -> disks("s", STORM, "unhealthy", "prod"));
+        // a member that finds the cluster still held by the other claims it again only after some time has passed
+        eventually(() -> disks("s", STORM, "unhealthy", "prod"));
         String link = actionOfPhone();
         // one of them does not own the cluster
         List<HttpCaller> both =
                 members.stream().map(one -> new HttpCaller(one.address())).toList();
         for (HttpCaller member : both) {
-            await().untilAsserted(() -> assertThat(member.get(link).body()).contains("300 alerts to acknowledge"));
+            eventually(() -> assertThat(member.get(link).body()).contains("300 alerts to acknowledge"));
         }
 
-        await().until(() -> both.get(0).post(link, FORM, "answer=ack").status() == 200);
+        eventually(() ->
+                assertThat(both.get(0).post(link, FORM, "answer=ack").status()).isEqualTo(200));
         assertThat(nodesOf("acknowledged")).hasSize(STORM);
         assertThat(both.get(1).post(link, FORM, "answer=ack").body()).contains("This link was used");
         eventually(() -> assertThat(pagerDuty.incidents().values())
