@@ -122,6 +122,7 @@ public final class ExportersReader {
                         report.warning(place, SECTION, "this file is ignored; rename it to end with .yaml");
                     }
                 }
+                warnOfMissingDefaults(folder, report);
             } catch (IOException fault) {
                 report.problem(
                         SettingPlace.file(folder.toString(), 1, 1),
@@ -131,6 +132,17 @@ public final class ExportersReader {
             OlderMappings.complete(all, report);
         }
         root.entries().put(SECTION, new YamlNode.Entry(SettingPlace.NOWHERE, all));
+    }
+
+    /** Somebody who creates the folder for a first {@code shop.yaml} does not mean to switch off the alerts about disks and memory. */
+    private static void warnOfMissingDefaults(Path folder, ProblemCollector report) {
+        if (SHIPPED.stream().noneMatch(name -> Files.exists(folder.resolve(name + YAML)))) {
+            report.warning(
+                    SettingPlace.file(folder.toString(), 1, 1),
+                    SECTION,
+                    "this folder replaces the default mappings and has none of them, so most default alerts about exporters"
+                            + " cannot fire; ./tocsin init writes them to config/exporters");
+        }
     }
 
     private static void add(YamlNode.Mapping all, String name, YamlNode file) {

@@ -144,6 +144,24 @@ class ExportersConfigTest {
                 .contains(ignored + ":1:1: exporters: this file is ignored; rename it to end with .yaml");
     }
 
+    @Test
+    void folderIsWarnedOfUntilItHasADefaultMapping() throws Exception {
+        Files.writeString(exporter, "drop: [a]");
+        assertThat(warnings())
+                .singleElement()
+                .asString()
+                .startsWith(exporter.getParent() + ":1:1: exporters: this folder replaces the default mappings")
+                .contains("./tocsin init");
+
+        Files.copy(Path.of("config/exporters/node.yaml"), exporter.resolveSibling("node.yaml"));
+        assertThat(warnings()).isEmpty();
+    }
+
+    private List<ConfigProblem> warnings() throws ConfigProblems {
+        return ConfigLoader.load(folder.resolve("tocsin.yaml"), Map.of(), Map.of(), new Overrides(null, null))
+                .warnings();
+    }
+
     /** A restart, as after a crash, goes on without the reading or the file that has a mistake. */
     @Test
     void restartLeavesMistakesOut() throws Exception {
