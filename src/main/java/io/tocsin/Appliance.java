@@ -427,8 +427,10 @@ public final class Appliance implements AutoCloseable {
             target.report(settings.mistakes().isEmpty() ? null : String.join("; ", settings.mistakes()));
         }
         reload.onChange(memberHealth::rulesChanged);
+        var lanes =
+                new RuleReload.Lanes(next -> capacity.objection(() -> monitor.growthUnder(next)), monitor::changeRules);
         deploy(reload.verticle(
-                store, registry, ports.rules(), ports.monitor().commands().caller(), target, monitor::changeRules));
+                store, registry, ports.rules(), ports.monitor().commands().caller(), target, lanes));
     }
 
     private CollectPart collectors(Routes routes) {

@@ -54,6 +54,11 @@ public final class SeriesLimit {
         return true;
     }
 
+    /** How many places are taken. */
+    public synchronized int held() {
+        return held;
+    }
+
     /** Whether there are as many series as may ever be; if not, only memory keeps new ones out. */
     public synchronized boolean isReached() {
         return held >= max;

@@ -7,7 +7,7 @@
  *
  * <ul>
  *   <li>{@link SessionFacts} keeps the facts of a session. {@link SeriesMap} has its series, and packs those that no rule reads
- *       into {@link UnreadSeries}.
+ *       into {@link UnreadSeries}. {@link SeriesGrowth} counts those that other rules would begin to read.
  *   <li>{@link TrendWindow} computes the mean, deviation and slope of a trend.
  *   <li>{@link StateBlocks} divides the state that outlasts a restart into blocks, and {@link Savable} is one piece of
  *       it.

@@ -6,11 +6,9 @@ import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.config.Settings;
 import io.tocsin.config.reload.ReloadAttempt.Trigger;
-import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.membership.Ownership;
 import io.tocsin.monitor.port.Commands;
-import io.tocsin.monitor.port.RuleChange;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.clock.TimerClock;
@@ -26,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -81,7 +78,6 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
      * The services of a reload.
      *
      * @param watcher created before the rules in force were read, so that no change is missed
-     * @param lanes gives rules to every lane; completes within a minute
      */
     record Services(
             FileWatcher watcher,
@@ -91,7 +87,7 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
             MeterRegistry registry,
             Port<RuleReloads> port,
             Commands commands,
-            Function<RuleSet, Future<RuleChange>> lanes) {}
+            RuleReload.Lanes lanes) {}
 
     /**
      * Blocks.

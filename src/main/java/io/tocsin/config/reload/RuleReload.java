@@ -72,6 +72,14 @@ public final class RuleReload implements AutoCloseable {
     private SharingMembers members;
     private boolean startedShared;
 
+    /**
+     * What runs the rules.
+     *
+     * @param objection why the heap has no room for what other rules would read; null if it has. Blocks
+     * @param change gives rules to every lane; completes within a minute
+     */
+    public record Lanes(Function<RuleSet, String> objection, Function<RuleSet, Future<RuleChange>> change) {}
+
     /** Reads the state of the folder, so that every later change is noticed. Create it before the store is opened. Blocks. */
     public RuleReload(Settings settings, Clock clock) {
         this.settings = settings;
@@ -283,7 +291,7 @@ public final class RuleReload implements AutoCloseable {
             Port<RuleReloads> port,
             Commands commands,
             ConfigTarget target,
-            Function<RuleSet, Future<RuleChange>> lanes) {
+            Lanes lanes) {
         Gauge.builder("tocsin_rules_trial_threads_lost", threads, CaseThreads::stuck)
                 .description("Threads of rule trials that do not return")
                 .register(registry);

@@ -67,11 +67,16 @@ final class RuleReloader extends Reloader {
         this.activeRules = activeRules;
         this.watcher = services.watcher();
         this.preparation = new RuleSetPreparation(
-                settings.folder(), settings.optional(), services.check(), services.store(), guards);
+                settings.folder(),
+                settings.optional(),
+                services.check(),
+                services.store(),
+                guards,
+                services.lanes().objection());
         this.clock = services.clock()::instant;
         this.registry = services.registry();
         this.commands = services.commands();
-        this.lanes = services.lanes();
+        this.lanes = services.lanes().change();
         this.log = new ReloadLog(settings.folder());
     }
 

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,8 +28,15 @@ import java.util.stream.Stream;
  * @param check runs checks and scenarios
  * @param store keeps the rule texts
  * @param guards checks the guards
+ * @param heapObjection see {@link RuleReload.Lanes#objection}
  */
-record RuleSetPreparation(Path folder, boolean optional, RuleSetCheck check, Store store, Guards guards) {
+record RuleSetPreparation(
+        Path folder,
+        boolean optional,
+        RuleSetCheck check,
+        Store store,
+        Guards guards,
+        Function<RuleSet, String> heapObjection) {
     /**
      * Prepares the rules in the folder.
      *
@@ -52,13 +60,30 @@ record RuleSetPreparation(Path folder, boolean optional, RuleSetCheck check, Sto
         PreparedRuleSet prepared = check(before, rules, force, startNanos);
         if (prepared.rules() == null) {
             rules.close();
+            return prepared;
         }
-        return prepared;
+        return ifHeapHasRoom(prepared);
+    }
+
+    /** Refuses and frees rules that would exhaust the heap. No force overrides that, as the process would end. */
+    PreparedRuleSet ifHeapHasRoom(PreparedRuleSet prepared) {
+        String objection;
+        try {
+            objection = heapObjection.apply(prepared.rules());
+        } catch (RuntimeException busy) {
+            return prepared.failed("the series that the rules would read cannot be counted: " + busy.getMessage());
+        }
+        if (objection == null) {
+            return prepared;
+        }
+        prepared.discard();
+        return PreparedRuleSet.refused(List.of(RuleProblem.error(".", 1, 1, objection, "")));
     }
 
     /** The same for merged files in some folder, which are to replace those of a tree. */
     RuleSetPreparation of(Path merged, RuleTree inForce) {
-        return new RuleSetPreparation(merged, false, check, store, guards.between(inForce.texts(), merged));
+        return new RuleSetPreparation(
+                merged, false, check, store, guards.between(inForce.texts(), merged), heapObjection);
     }
 
     /** What a start falls back on. */

@@ -1,6 +1,7 @@
 package io.tocsin.monitor.lane;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.SeriesGrowth;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Alert;
 import io.tocsin.monitor.port.RuleChange;
@@ -53,6 +54,14 @@ public final class ClusterDirectory {
                 lanes.stream().map(lane -> lane.changeRules(rules)).toList();
         return Future.join(changes)
                 .map(all -> changes.stream().map(Future::result).reduce(RuleChange.NONE, RuleChange::plus));
+    }
+
+    /** What the series of all lanes would take in addition under other rules. Call it on a context of Vert.x. */
+    public Future<SeriesGrowth> growthUnder(RuleSet rules) {
+        List<Future<SeriesGrowth>> counts =
+                lanes.stream().map(lane -> lane.growthUnder(rules)).toList();
+        return Future.join(counts)
+                .map(all -> counts.stream().map(Future::result).reduce(SeriesGrowth.NONE, SeriesGrowth::plus));
     }
 
     /** The clusters that some member should monitor, even if they send nothing. */

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.SeriesGrowth;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.RuleChange;
 import io.tocsin.platform.call.Refusals;
@@ -86,6 +87,14 @@ public final class LaneClient {
     /** Answers a query; null if the lane does not monitor its cluster. */
     public Future<Object> query(JsonObject query) {
         return call(verticle -> verticle.query(query), false, TIMEOUT_MS);
+    }
+
+    /** What its series would take in addition under other rules. A lane that has lost its thread has no series. */
+    Future<SeriesGrowth> growthUnder(RuleSet rules) {
+        return call(verticle -> Future.succeededFuture(verticle.growthUnder(rules)), false, TIMEOUT_MS)
+                .recover(failure -> failure instanceof ReplyException
+                        ? Future.succeededFuture(SeriesGrowth.NONE)
+                        : Future.failedFuture(failure));
     }
 
     /** Changes the rules; completes when the lane no longer uses the old ones. */

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.SeriesGrowth;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
@@ -360,6 +361,13 @@ public final class LaneVerticle extends VerticleBase {
         monitors.saveForNextOwner();
         publisher.health().summarize(monitors.byCluster().keySet(), now);
         history.recordHealth(monitors.byCluster(), now);
+    }
+
+    /** As {@link LaneClient#growthUnder}, on the lane's thread. */
+    SeriesGrowth growthUnder(RuleSet rules) {
+        return monitors.byCluster().values().stream()
+                .map(monitor -> SeriesGrowth.of(monitor.session(), rules))
+                .reduce(SeriesGrowth.NONE, SeriesGrowth::plus);
     }
 
     /** As {@link LaneClient#changeRules}, on the lane's thread. */

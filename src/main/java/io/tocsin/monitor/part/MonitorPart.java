@@ -2,6 +2,7 @@ package io.tocsin.monitor.part;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.SeriesGrowth;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.membership.ApplianceClock;
 import io.tocsin.membership.Membership;
@@ -160,6 +161,15 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
     /** Says what the rules in force watch, once this part has started. */
     public RuleCoverage watched() {
         return new WatchedAlerts(() -> rules);
+    }
+
+    /** Counts what the series of all lanes would take in addition under other rules. Blocks; call it on a worker of Vert.x. */
+    public SeriesGrowth growthUnder(RuleSet next) {
+        return directory
+                .growthUnder(next)
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join();
     }
 
     /** Has all lanes run other rules. */

@@ -4,16 +4,19 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
 import io.tocsin.bus.LogFamily;
+import io.tocsin.evaluate.SeriesGrowth;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.platform.process.HeapNearlyFull;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * How many series this process takes: as many as the settings allow and its heap has room for, and no new ones while that is nearly
- * full. Existing series go on. Finds out whether series are refused, for an alert about it.
+ * full. Existing series go on. Finds out whether series are refused, for an alert about it, and whether other rules would fit.
  */
 public final class SeriesCapacity {
     /** How often {@link #problem} has to be called. */
@@ -24,9 +27,12 @@ public final class SeriesCapacity {
 
     /**
      * A series that no rule reads takes a quarter of this. The rest is room for its reading while all series are listed. It is
-     * not enough for a rule that begins to read all of them, as each then takes about 1,200 bytes.
+     * not enough for a rule that begins to read all of them, so such an edit meets an {@link #objection}.
      */
     private static final int HEAP_BYTES_PER_SERIES = 1000;
+
+    /** An edit may always take one of so many parts of the heap, so that ordinary edits go on while the heap is nearly full. */
+    private static final int PARTS = 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(SeriesCapacity.class);
 
@@ -61,6 +67,26 @@ public final class SeriesCapacity {
     /** For the series that collectors remember. */
     public SeriesLimit forCollectors() {
         return new SeriesLimit(Integer.MAX_VALUE, heap);
+    }
+
+    /**
+     * Why other rules must not go into force, with the ways out; null if the heap has room for what they would read. Blocks.
+     *
+     * @param count is asked only if there are enough series to matter
+     */
+    public String objection(Supplier<SeriesGrowth> count) {
+        return objection(count, heap::spareBytes);
+    }
+
+    String objection(Supplier<SeriesGrowth> count, LongSupplier spareBytes) {
+        long small = heapBytes / PARTS;
+        SeriesGrowth growth = evaluated.held() > small / SeriesGrowth.MOST_BYTES ? count.get() : SeriesGrowth.NONE;
+        long spare = growth.bytes() <= small ? small : spareBytes.getAsLong();
+        return growth.bytes() <= spare
+                ? null
+                : "the rules would begin to read " + growth.series() + " series, which takes " + (growth.bytes() >> 20)
+                        + " MB, but the heap has " + (spare >> 20)
+                        + " MB to spare; name fewer metrics, raise -Xmx or drop series";
     }
 
     /** Why series were refused lately; null if none were. Has to be called every {@link #CHECK_EVERY}. */

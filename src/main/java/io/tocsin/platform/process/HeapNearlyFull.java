@@ -43,6 +43,15 @@ public final class HeapNearlyFull implements BooleanSupplier {
         return old.getName().startsWith("G1");
     }
 
+    /** Collects garbage, and returns how many more bytes the heap takes before it is nearly full. Blocks. */
+    public long spareBytes() {
+        System.gc();
+        MemoryUsage usage = old == null ? null : old.getUsage();
+        return usage == null || usage.getMax() <= 0
+                ? Long.MAX_VALUE
+                : Math.max(0, (long) (NEARLY * usage.getMax()) - usage.getUsed());
+    }
+
     private static boolean isFull(MemoryUsage usage) {
         return usage != null && usage.getMax() > 0 && usage.getUsed() > NEARLY * usage.getMax();
     }

@@ -73,6 +73,7 @@ class ReloadVerticleTest {
             end
             """;
 
+    private static final String NO_ROOM = "the rules would begin to read 201000 series";
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(400);
 
     @TempDir
@@ -126,8 +127,9 @@ class ReloadVerticleTest {
     private ReloadVerticle verticle(RuleSetCheck check, Clock time) throws Exception {
         FileWatcher watcher = FileWatcher.ofRules(rules, time::instant);
         activeRules = new ActiveRuleSet(RuleSet.load(rules));
+        var lanes = new RuleReload.Lanes(next -> next.readMetrics().all() ? NO_ROOM : null, this::lanes);
         var services = new ReloadVerticle.Services(
-                watcher, check, store(), time, registry, ports.rules, ports.commands.caller(), this::lanes);
+                watcher, check, store(), time, registry, ports.rules, ports.commands.caller(), lanes);
         Settings atStart = ConfigLoader.load(
                         configuration, Map.of(), Map.of(), new Overrides(rules, home.resolve("data")))
                 .settings();
@@ -325,6 +327,19 @@ class ReloadVerticleTest {
         assertThat(hashesAtLanes).as("a reload enables quarantined rules again").hasSize(1);
         write(FILE, "rule");
         assertThat(ask(false).status()).isEqualTo(422);
+    }
+
+    @Test
+    void rulesThatWouldExhaustTheHeapAreRejectedEvenIfForced() throws Exception {
+        deploy();
+        write(FILE, RULE.replaceFirst("ResourceUsage\\(.*", "Metric(value < 0)"));
+        isRejectedUntil(".", NO_ROOM, () -> {
+            RuleReloads.Result forced = reloads.reload(true).await();
+            assertThat(forced.status()).isEqualTo(422);
+            assertThat(forced.document().getBoolean("needs_force")).isFalse();
+            assertThat(hashesAtLanes).isEmpty();
+            write(FILE, RULE);
+        });
     }
 
     @Test

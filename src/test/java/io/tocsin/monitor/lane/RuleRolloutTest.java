@@ -8,9 +8,11 @@ import io.tocsin.bus.Address;
 import io.tocsin.bus.LocalCodec;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.SeriesGrowth;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Metric;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.monitor.MonitorFixture;
@@ -161,6 +163,43 @@ class RuleRolloutTest {
         assertThat(openAlerts()).hasSize(CLUSTERS / 2);
         send("new", 93);
         assertThat(openAlerts()).hasSize(CLUSTERS / 2 + 1);
+    }
+
+    @Test
+    void seriesThatOtherRulesWouldBeginToReadAreCountedOnAllLanes() throws Exception {
+        for (int i = 0; i < CLUSTERS; i++) {
+            var head = SampleTelemetry.head("c" + i, "n1", now.get(), Duration.ofHours(1));
+            var batch = new TelemetryBatch(List.of(new Metric(head, "queue", 1), new Metric(head, "other", 1)));
+            get(vertx.eventBus().request(Address.INTAKE, batch, Address.LOCAL));
+        }
+        try (RuleSet one = reading("Metric(name == \"queue\", value < 0)");
+                RuleSet all = reading("Metric(value < 0)");
+                RuleSet trend = reading("Trend(metric == \"queue\", mean < 0)")) {
+            assertThat(growthUnder(milder)).isEqualTo(SeriesGrowth.NONE);
+            assertThat(growthUnder(all)).isEqualTo(new SeriesGrowth(2 * CLUSTERS, 2 * CLUSTERS * 1000));
+            assertThat(growthUnder(trend)).isEqualTo(new SeriesGrowth(CLUSTERS, CLUSTERS * 4000));
+            changeRules(one);
+            assertThat(growthUnder(all)).isEqualTo(new SeriesGrowth(CLUSTERS, CLUSTERS * 1000));
+            assertThat(growthUnder(trend)).isEqualTo(new SeriesGrowth(CLUSTERS, CLUSTERS * 3000));
+            changeRules(first);
+        }
+    }
+
+    private static RuleSet reading(String pattern) throws Exception {
+        return MonitorFixture.rules("""
+                rule "a value is negative"
+                when
+                    $m : %s
+                then
+                    insertLogical(Finding.of("negative", $m).warning("negative"));
+                end
+                """.formatted(pattern));
+    }
+
+    private SeriesGrowth growthUnder(RuleSet rules) throws Exception {
+        Promise<SeriesGrowth> counted = Promise.promise();
+        vertx.runOnContext(turn -> directory.growthUnder(rules).onComplete(counted));
+        return get(counted.future());
     }
 
     @Test

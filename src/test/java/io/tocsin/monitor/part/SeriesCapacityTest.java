@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.evaluate.SeriesGrowth;
 import java.time.Instant;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,5 +27,25 @@ class SeriesCapacityTest {
 
         assertThat(acquired).isEqualTo(taken);
         assertThat(capacity.problem(registry, Instant.EPOCH)).isEqualTo("new series are refused: " + reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # the series that an edit begins to read | the spare MB | the objection
+            100000 | 96 |
+            13000  | 0  |
+            100000 | 60 | 100000 series, which takes 95 MB, but the heap has 60 MB to spare
+            14000  | 0  | 14000 series, which takes 13 MB, but the heap has 0 MB to spare
+            """)
+    void objectsOnlyToAnEditThatIsLargeAndDoesNotFit(int series, long spareMegabytes, String objection) {
+        SeriesCapacity capacity = new SeriesCapacity(1_000_000, 256 << 20);
+        IntStream.range(0, 200_000).forEach(any -> capacity.forLanes().acquire());
+
+        assertThat(capacity.objection(() -> new SeriesGrowth(series, series * 1000L), () -> spareMegabytes << 20))
+                .isEqualTo(
+                        objection == null
+                                ? null
+                                : "the rules would begin to read " + objection
+                                        + "; name fewer metrics, raise -Xmx or drop series");
     }
 }
