@@ -205,8 +205,9 @@ class StormResponseTest {
                         FakeOpsgenie.KEY));
         Instant began = clock.instant();
         disks("s", STORM, "unhealthy", "prod");
-        eventually(() -> assertThat(http.metric("tocsin_notifications_total{outcome=\"sent\",receiver=\"genie\""))
-                .isEqualTo(STORM));
+        // no faster than real time, or a delivery that a slow machine holds up for six seconds would miss the minute
+        clock.passing(Duration.ofMillis(20))
+                .until(() -> http.metric("tocsin_notifications_total{outcome=\"sent\",receiver=\"genie\"") == STORM);
         assertThat(opsgenie.pages).containsExactly("P1");
         assertThat(clock.instant()).isBefore(began.plusSeconds(60));
 
@@ -361,6 +362,8 @@ class StormResponseTest {
         // a member that finds the cluster still held by the other claims it again only after some time has passed
         eventually(() -> disks("s", STORM, "unhealthy", "prod"));
         String link = actionOfPhone();
+        // a press supersedes the triggers that still wait, and PagerDuty would then have no incident to acknowledge
+        eventually(() -> assertThat(pagerDuty.incidents()).isNotEmpty());
         // one of them does not own the cluster
         List<HttpCaller> both =
                 members.stream().map(one -> new HttpCaller(one.address())).toList();
