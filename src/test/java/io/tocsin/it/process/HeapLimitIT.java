@@ -82,8 +82,7 @@ class HeapLimitIT {
                 .toList();
         byte[] body = WriteRequests.compressed(WriteRequests.version1(samples));
         // as senders do, repeats what is to be tried again
-        return await().atMost(Duration.ofMinutes(1))
-                .until(
+        return await().until(
                         () -> appliance.http().post("/api/v1/write", "application/x-protobuf", body),
                         answer -> answer.status() != 503);
     }
