@@ -440,6 +440,10 @@ public final class RuleSet implements AutoCloseable {
         return metric != null && (everyTrend || trends.contains(metric));
     }
 
+    boolean wantsAllTrendsOf(RuleSet other) {
+        return everyTrend || trends.containsAll(other.trends);
+    }
+
     /** What all patterns of windows and totals ask for. */
     public List<WindowNeeds> windowNeeds() {
         return windows.values().stream().flatMap(List::stream).distinct().toList();

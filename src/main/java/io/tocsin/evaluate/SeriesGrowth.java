@@ -16,6 +16,11 @@ public record SeriesGrowth(long series, long bytes) {
     /** The most bytes by which one series grows. */
     public static final int MOST_BYTES = FACT_BYTES + TREND_BYTES;
 
+    /** Whether any series could grow if some rules replace others. A changed number, for example, reads nothing new. */
+    public static boolean isPossible(RuleSet before, RuleSet next) {
+        return !before.readMetrics().containsAll(next.readMetrics()) || !before.wantsAllTrendsOf(next);
+    }
+
     /** Looks at every series of a session, on its thread. */
     public static SeriesGrowth of(RuleSession session, RuleSet next) {
         RuleSet before = session.rules();

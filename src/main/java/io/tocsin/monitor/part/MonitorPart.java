@@ -165,6 +165,10 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
 
     /** Counts what the series of all lanes would take in addition under other rules. Blocks; call it on a worker of Vert.x. */
     public SeriesGrowth growthUnder(RuleSet next) {
+        // the edit that mends a stuck rule must not wait for that rule's lane
+        if (!SeriesGrowth.isPossible(rules, next)) {
+            return SeriesGrowth.NONE;
+        }
         return directory
                 .growthUnder(next)
                 .toCompletionStage()

@@ -185,6 +185,20 @@ class RuleRolloutTest {
         }
     }
 
+    @Test
+    void onlyRulesThatReadSomethingNewCanMakeSeriesGrow() throws Exception {
+        try (RuleSet one = reading("Metric(name == \"queue\", value < 0)");
+                RuleSet all = reading("Metric(value < 0)");
+                RuleSet trend = reading("Trend(metric == \"queue\", mean < 0)")) {
+            assertThat(SeriesGrowth.isPossible(first, milder)).isFalse();
+            assertThat(SeriesGrowth.isPossible(all, one)).isFalse();
+            assertThat(SeriesGrowth.isPossible(trend, one)).isFalse();
+            assertThat(SeriesGrowth.isPossible(first, one)).isTrue();
+            assertThat(SeriesGrowth.isPossible(one, all)).isTrue();
+            assertThat(SeriesGrowth.isPossible(all, trend)).isTrue();
+        }
+    }
+
     private static RuleSet reading(String pattern) throws Exception {
         return MonitorFixture.rules("""
                 rule "a value is negative"
