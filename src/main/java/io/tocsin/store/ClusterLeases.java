@@ -3,6 +3,7 @@ package io.tocsin.store;
 import static io.tocsin.store.LeaseClaims.Kind.CLUSTER;
 
 import io.tocsin.bus.LabelsJson;
+import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Change;
 import io.tocsin.model.Episode;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -46,11 +48,10 @@ final class ClusterLeases {
             + " AND EXISTS (SELECT 1 FROM transition"
             + " WHERE alert_id = alert.id AND kind = 'routed' AND by_whom IS NOT NULL)";
 
-    // a problem that comes and goes leaves many alerts, of which only the last one has to be unpacked
-    private static final String LAST_TO_END = "SELECT " + Rows.LIFE + ENDED_LATELY + " " + """
-            AND fired_at IS NOT NULL AND NOT EXISTS (SELECT 1 FROM alert later
-                WHERE later.subject = alert.subject AND later.alert_type = alert.alert_type AND later.began_at >= alert.began_at
-                    AND later.cluster || '' = alert.cluster AND later.life > alert.life AND later.fired_at IS NOT NULL)""";
+    // compared by this process: a server that has not counted a storm yet would join each of its alerts with every
+    // other
+    private static final String ENDED =
+            "SELECT " + Rows.LIFE + ", alert_type, subject, life" + ENDED_LATELY + " AND fired_at IS NOT NULL";
 
     // the mark of a change is in the packed alert
     private static final String MAYBE_CHANGES =
@@ -139,16 +140,26 @@ final class ClusterLeases {
         List<StoredLife> recovered = StatementBatch.query(c, RECOVERED, StoredLife::new, cluster, recent);
         long withinGap =
                 recent + ClusterSnapshot.RECENT.minus(Episode.LONGEST_GAP).toMillis() * 1000;
-        List<StoredLife> lastToEnd = StatementBatch.query(c, LAST_TO_END, StoredLife::new, cluster, withinGap);
+        Map<AlertKey, Ended> lastToEnd = lastToEnd(c, cluster, withinGap);
         List<ClusterSnapshot.Fired> fired = fired(c, cluster, recent);
         List<StoredLife> maybeChanges = StatementBatch.query(c, MAYBE_CHANGES, StoredLife::new, cluster, recent);
         List<StoredLife> unreported = StatementBatch.query(c, UNREPORTED, StoredLife::new, cluster);
         Map<Integer, byte[]> state = SeriesStates.read(c, cluster);
         return () -> {
-            List<Life> endedLast = lastToEnd.stream().map(rows::life).toList();
+            List<Life> openLives =
+                    open.stream().map(rows::life).sorted(Life.OLDEST_FIRST).toList();
+            openLives.stream()
+                    .map(Life::alert)
+                    .filter(alert -> alert.firedAt() != null)
+                    .map(Alert::key)
+                    .forEach(lastToEnd::remove);
+            List<Life> endedLast = lastToEnd.values().stream()
+                    .map(Ended::stored)
+                    .map(rows::life)
+                    .toList();
             return new ClusterSnapshot(
                     epoch,
-                    open.stream().map(rows::life).sorted(Life.OLDEST_FIRST).toList(),
+                    openLives,
                     lives,
                     sources,
                     fired,
@@ -165,6 +176,24 @@ final class ClusterLeases {
         };
     }
 
+    /** A resolved alert, with its number among those of its key. */
+    private record Ended(long life, StoredLife stored) {}
+
+    /** A problem that comes and goes leaves many alerts, of which only the last one has to be unpacked. */
+    private static Map<AlertKey, Ended> lastToEnd(Connection c, String cluster, long since) throws SQLException {
+        Map<AlertKey, Ended> last = new HashMap<>();
+        StatementBatch.each(
+                c,
+                ENDED,
+                row -> last.merge(
+                        new AlertKey(cluster, row.getString("alert_type"), row.getString("subject")),
+                        new Ended(row.getLong("life"), new StoredLife(row)),
+                        BinaryOperator.maxBy(Comparator.comparingLong(Ended::life))),
+                cluster,
+                since);
+        return last;
+    }
+
     /** The changes among some resolved alerts, the oldest first. */
     private List<Change> changes(List<StoredLife> maybeChanges, List<Life> endedLast) {
         // one that an exception has made a warning is found among the alerts that are unpacked anyway
@@ -177,13 +206,9 @@ final class ClusterLeases {
                 .toList();
     }
 
-    /** Those of some resolved alerts that are the last of their key and have left an escalation. */
-    private static List<Life> interrupted(List<Life> ended) {
-        Map<AlertKey, Life> last = new HashMap<>();
-        ended.stream()
-                .sorted(Comparator.comparing((Life life) -> life.tracking().life()))
-                .forEach(life -> last.put(life.alert().key(), life));
-        return last.values().stream()
+    /** Those of the last alerts of their keys that have left an escalation. */
+    private static List<Life> interrupted(List<Life> endedLast) {
+        return endedLast.stream()
                 .filter(life -> life.awaitsReturn(life.alert().resolution().at()))
                 .sorted(Life.OLDEST_FIRST)
                 .toList();

@@ -547,6 +547,33 @@ class PostgresTest {
         }
     }
 
+    /** The server plans by what it has last counted. A join that suits empty tables takes longer for a storm than a statement may. */
+    @Test
+    void clusterIsTakenOverAfterAStormThatTheServerHasNotCountedYet() throws Exception {
+        PostgresSettings server = PostgresServer.database();
+        String same =
+                "cluster, alert_type, severity, state, began_at, fired_at, resolved_at, updated_at, revision, life, document,"
+                        + " tracking, because, packed";
+        try (SqlStore store = open(server)) {
+            long epoch = store.claim("main").epoch();
+            done(store.commit(
+                    SampleTransactions.of("main", epoch, change(life("main", "n0", 1, 3, AlertState.RESOLVED)))));
+            sql(
+                    server,
+                    "ALTER TABLE alert SET (autovacuum_enabled = off)",
+                    "ALTER TABLE transition SET (autovacuum_enabled = off)",
+                    "CREATE TEMP TABLE one_alert AS TABLE alert",
+                    "DELETE FROM transition",
+                    "DELETE FROM alert",
+                    "ANALYZE alert, transition",
+                    "INSERT INTO alert (id, subject, " + same + ") SELECT i, i, " + same
+                            + " FROM one_alert, generate_series(1, 40000) i",
+                    "INSERT INTO transition (alert_id, revision, seq, kind, at, cause) SELECT id, 1, 1, 'fired', fired_at, 'rule' FROM alert");
+
+            assertThat(store.claim("main").fired()).hasSize(40_000);
+        }
+    }
+
     private static int writers(PostgresSettings server) throws SQLException {
         try (Connection connection = PostgresServer.connect(server);
                 Statement statement = connection.createStatement();

@@ -201,6 +201,8 @@ abstract class StoreContract {
                 interrupted("n1", 1, -300),
                 last,
                 life("main", "n1", 3, 1, AlertState.PENDING, at(200), "m"),
+                interrupted("returned", 1, -300),
+                life("main", "returned", 2, 2, AlertState.FIRING, at(0), "m"),
                 interrupted("taken-over", 1, -300),
                 life("main", "taken-over", 2, 5, AlertState.RESOLVED, at(0), "m"));
         done(store.commit(SampleTransactions.of(
