@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.tocsin</groupId>
   <artifactId>tocsin</artifactId>
-  <version>0.2.0-SNAPSHOT</version>
+  <version>0.3.0</version>
   <name>Tocsin</name>
   <description>An alerting appliance: telemetry in, rules decide, people are told until somebody answers.</description>
   <licenses>
@@ -25,7 +25,7 @@
     <tocsin.platform>linux-x64</tocsin.platform>
     <!-- whoever publishes the Debian package gives a name and an address with -Ddeb.maintainer -->
     <deb.maintainer>The Tocsin authors &lt;&gt;</deb.maintainer>
-    <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Surefire and Failsafe both read the settings from here to argLine. Tests with the tag slow need the profile all. -->
     <excludedGroups>slow</excludedGroups>
