@@ -27,6 +27,7 @@ import io.tocsin.oncall.OnCallReader;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.TimeZones;
 import io.tocsin.platform.settings.ConfigSection;
+import io.tocsin.platform.settings.ExtraSettings;
 import io.tocsin.platform.settings.InitialValues;
 import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.ProblemCollector;
@@ -333,7 +334,12 @@ public final class ConfigLoader {
                 ReportSettings.read(
                         root.section("report"), readerZone, receiversReader.names(), keepingIncidents(receivers)),
                 "none".equals(link) || Objects.equals(link, apiUrl(http)) ? null : link,
-                root.entries(PluginReader.SECTION, PluginReader::read));
+                extras());
+    }
+
+    private ExtraSettings extras() {
+        return ExtraSettings.DEFAULTS.with(
+                PluginReader.SLOT, List.copyOf(root.entries(PluginReader.SECTION, PluginReader::read)));
     }
 
     private static Set<String> keepingIncidents(List<ReceiverSettings> receivers) {

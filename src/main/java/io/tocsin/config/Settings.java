@@ -15,6 +15,8 @@ import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.WaySettings;
 import io.tocsin.notify.watchdog.WatchdogSettings;
 import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.platform.settings.ExtraSettings;
+import io.tocsin.plugin.PluginReader;
 import io.tocsin.plugin.PluginSettings;
 import io.tocsin.record.RecordingSettings;
 import io.tocsin.recover.RecoverySettings;
@@ -23,6 +25,7 @@ import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.store.StoreSettings;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The complete, valid configuration. The record of each section belongs to the package that it configures. It has
@@ -36,7 +39,7 @@ import java.util.List;
  * @param origin what they were read from
  * @param report the weekly report, and the time zone of periods
  * @param link {@code http.link}, under which people reach the web UI; null unless it is set to an address
- * @param verticles the users' own verticles, default none
+ * @param extras the sections and keys that have no component; a new one goes there, so that it needs no constructor
  */
 public record Settings(
         HttpSettings http,
@@ -61,7 +64,7 @@ public record Settings(
         ConfigOrigin origin,
         ReportSettings report,
         String link,
-        List<PluginSettings> verticles) {
+        ExtraSettings extras) {
     public Settings {
         maintenance = List.copyOf(maintenance);
         recovery = List.copyOf(recovery);
@@ -69,7 +72,58 @@ public record Settings(
         probes = List.copyOf(probes);
         receivers = List.copyOf(receivers);
         clusters = List.copyOf(clusters);
-        verticles = List.copyOf(verticles);
+        Objects.requireNonNull(extras, "extras");
+    }
+
+    /** With the defaults of all {@link #extras} but the verticles. */
+    public Settings(
+            HttpSettings http,
+            RulesSettings rules,
+            StoreSettings store,
+            HazelcastSettings hazelcast,
+            TelemetrySettings telemetry,
+            HostSettings host,
+            HttpIntakeSettings httpIntake,
+            BusIntakeSettings busIntake,
+            List<ProbeSettings> probes,
+            List<ReceiverSettings> receivers,
+            List<Topology> clusters,
+            WatchdogSettings watchdog,
+            boolean rehearse,
+            ProxySettings proxies,
+            List<MaintenanceSettings> maintenance,
+            List<RecoverySettings> recovery,
+            SourceSettings sources,
+            OnCallSettings onCall,
+            List<String> mistakes,
+            ConfigOrigin origin,
+            ReportSettings report,
+            String link,
+            List<PluginSettings> verticles) {
+        this(
+                http,
+                rules,
+                store,
+                hazelcast,
+                telemetry,
+                host,
+                httpIntake,
+                busIntake,
+                probes,
+                receivers,
+                clusters,
+                watchdog,
+                rehearse,
+                proxies,
+                maintenance,
+                recovery,
+                sources,
+                onCall,
+                mistakes,
+                origin,
+                report,
+                link,
+                ExtraSettings.DEFAULTS.with(PluginReader.SLOT, List.copyOf(verticles)));
     }
 
     /** Without verticles. */
@@ -250,6 +304,11 @@ public record Settings(
                 List.of());
     }
 
+    /** The users' own verticles, default none. */
+    public List<PluginSettings> verticles() {
+        return extras.get(PluginReader.SLOT);
+    }
+
     /** The log and the entries of {@code receivers}, without the receivers that are derived for the ways of people. */
     public List<ReceiverSettings> receiversWithoutWays() {
         return receivers.stream().filter(one -> !(one instanceof WaySettings)).toList();
@@ -289,12 +348,12 @@ public record Settings(
                 other,
                 report,
                 link,
-                verticles);
+                extras);
     }
 
     /**
      * Settings with the same rules and limits for an appliance that is reachable from this host only, joins no others
-     * and writes to one folder.
+     * and writes to one folder. Its {@link #extras} are the defaults.
      */
     public Settings isolated(Path folder, List<ReceiverSettings> others) {
         return new Settings(
