@@ -1,10 +1,9 @@
 #!/usr/bin/env bash
 # make.sh RELEASE FOLDER: runs a released version as a user does and keeps in FOLDER what UpgradeIT starts today's version on.
-#   RELEASE  a checkout of the released version with target/tocsin.jar and target/classes
-#   FOLDER   is created; its name is the version
+#   RELEASE  a checkout of the released version with target/tocsin.jar
+#   FOLDER   is created, with the content of the archive 0.1.0.zip
 # Needs a JDK, curl, the ports 18626 and 18627 of loopback, and two minutes.
 set -euo pipefail
-here=$(cd "$(dirname "$0")" && pwd)
 release=$(cd "$1" && pwd)
 mkdir -p "$2"
 out=$(cd "$2" && pwd)
@@ -120,8 +119,8 @@ until_alert db-1 cpu_usage pending
 # until all is told and recorded
 sleep 5
 
-rm -rf "$out"/{data,rules,why,surface}
-mkdir -p "$out"/{rules,why,surface}
+rm -rf "$out"/{data,rules,why}
+mkdir -p "$out"/{rules,why}
 get '/api/v1/alerts?limit=100' >"$out/alerts.json"
 for id in $(tocsin alerts -q --state all --url "$api"); do
   get "/api/v1/alerts/$id/why" >"$out/why/$id.json"
@@ -139,5 +138,3 @@ for file in "$out"/config/*.yaml; do
   (cd "$out/config" && tocsin check --show --config "$(basename "$file")" --rules ../rules) |
     sed -n 's/ *#.*//; / =/s/ *$//p' >"${file%.yaml}.txt"
 done
-java -cp "$release/target/tocsin.jar" "$here/../../java/io/tocsin/it/upgrade/PublicSurface.java" "$release" "$out/surface"
-java -cp "$release/target/tocsin.jar" "$here/../../java/io/tocsin/ClassSurface.java" "$release/target/classes" "$out/surface/classes.txt"

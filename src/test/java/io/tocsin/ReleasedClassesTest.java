@@ -12,7 +12,6 @@ import io.tocsin.oncall.OnCallSettings.Cadence;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.Order;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;
@@ -27,18 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A program that was written for a release still compiles and links: the client jar, and all that it can reach from {@link
- * Appliance} and {@link ConfigLoader}, keep their signatures. The only exceptions are where two releases contradict each other,
- * as Java cannot declare one method with two result types. The later release counts there.
+ * Appliance} and {@link ConfigLoader}, keep their signatures. Each release kept those of the ones before it, so
+ * one list stands for all.
  */
 class ReleasedClassesTest {
-    /** Result types of 0.1.0, and the names that later releases gave them. Their members are compared under the later name. */
-    private static final Map<String, String> RENAMED = Map.of(
-            "io.tocsin.config.Loaded", "io.tocsin.config.LoadedConfig",
-            "io.tocsin.config.Place", "io.tocsin.config.ConfigPlace",
-            "io.tocsin.config.Problem", "io.tocsin.config.ConfigProblem",
-            "io.tocsin.lane.TelemetrySettings", "io.tocsin.monitor.TelemetrySettings",
-            "io.tocsin.lane.record.RecordingSettings", "io.tocsin.record.RecordingSettings");
-
     private static Set<String> present;
 
     @BeforeAll
@@ -51,38 +42,25 @@ class ReleasedClassesTest {
     }
 
     @Test
-    void signaturesOfTheFirstReleaseAreKept() throws IOException {
-        List<String> released =
-                released("0.1.0").stream().map(ReleasedClassesTest::renamed).toList();
+    void releasedSignaturesAreKept() throws IOException {
+        List<String> released = Releases.names("class");
+        assertThat(released).contains("io.tocsin.Appliance is a class", "io.tocsin.model.Severity is a class");
         assertThat(ClassSurface.breaks(released, present)).isEmpty();
     }
 
     @Test
-    void signaturesOfTheSecondReleaseAreKept() throws IOException {
-        // the third release returns a list of such lists
-        String free = "io.tocsin.collect.metrics.ExporterSettings$Computed public "
-                + "java.util.List<io.tocsin.collect.metrics.ExporterSettings$Term> free()";
-        assertThat(ClassSurface.breaks(released("9947d939"), present)).containsExactly("gone: " + free);
-    }
+    void newClassCountsAsReleasedOnlyInTheClientJar() throws IOException {
+        List<String> former = Releases.names("class");
+        assertThat(ClassSurface.released(present, former)).containsAll(former);
 
-    @Test
-    void signaturesOfTheThirdReleaseAreKept() throws IOException {
-        assertThat(ClassSurface.breaks(released("ccae0988"), present)).isEmpty();
-    }
-
-    @Test
-    void signaturesOfTheFourthReleaseAreKept() throws IOException {
-        assertThat(ClassSurface.breaks(released("a869089e"), present)).isEmpty();
-    }
-
-    @Test
-    void signaturesOfTheFifthReleaseAreKept() throws IOException {
-        assertThat(ClassSurface.breaks(released("bcbc7798"), present)).isEmpty();
-    }
-
-    @Test
-    void signaturesOfTheSixthReleaseAreKept() throws IOException {
-        assertThat(ClassSurface.breaks(released("9ca00f9b"), present)).isEmpty();
+        String settings = "io.tocsin.config.Settings public ";
+        Set<String> added = Set.of(
+                "io.tocsin.model.Quota is a class",
+                "io.tocsin.monitor.Quota is a class",
+                settings + "int quota()",
+                settings + "java.util.List<io.tocsin.monitor.Quota> quotas()");
+        assertThat(ClassSurface.released(added, former))
+                .containsExactlyInAnyOrder("io.tocsin.model.Quota is a class", settings + "int quota()");
     }
 
     @Test
@@ -146,19 +124,6 @@ class ReleasedClassesTest {
     private static Settings load(Path data, Map<String, String> sets) throws Exception {
         return ConfigLoader.load(null, sets, Map.of(), new Overrides(Path.of("rules"), data))
                 .settings();
-    }
-
-    private static List<String> released(String version) throws IOException {
-        List<String> lines = Files.readAllLines(Path.of("src/test/resources/upgrade", version, "surface/classes.txt"));
-        assertThat(lines).contains("io.tocsin.Appliance is a class", "io.tocsin.model.Severity is a class");
-        return lines;
-    }
-
-    private static String renamed(String line) {
-        for (Map.Entry<String, String> type : RENAMED.entrySet()) {
-            line = line.replaceAll(type.getKey() + "\\b", type.getValue());
-        }
-        return line;
     }
 
     /** Lists the class {@code Entry} of one version of the sample, with names that both versions share. */

@@ -2,6 +2,7 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Releases;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
@@ -134,7 +135,7 @@ class OneDiskTest extends TeamsFixture {
     void folderOfAnEarlierReleaseGetsTheCause() throws Exception {
         Map<String, String> texts = new HashMap<>();
         for (String file : List.of("trend/disk_full.drl", "threshold/disk.drl", "routing/slack.drl")) {
-            texts.put(file, Files.readString(Path.of("src/test/resources/upgrade/a869089e/rules", file)));
+            texts.put(file, Files.readString(Releases.rules("a869089e").resolve(file)));
         }
         fixture.reload(0, RuleSet.of(texts));
         fill(20, 42, 42, 10);
@@ -147,7 +148,7 @@ class OneDiskTest extends TeamsFixture {
 
     @Test
     void ruleOfAnEarlierReleaseNamesTheMountToo() throws Exception {
-        Path former = Path.of("src/test/resources/upgrade/0.1.0/rules/trend/disk_full.drl");
+        Path former = Releases.rules("0.1.0").resolve("trend/disk_full.drl");
         fixture.reload(0, RuleSet.of(Map.of("trend/disk_full.drl", Files.readString(former))));
         fill(20, 60, 60, 10);
         fill(10, 60, 66, 10);

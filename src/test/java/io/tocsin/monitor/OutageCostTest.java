@@ -3,6 +3,7 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.tocsin.Releases;
 import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.CheckResult;
@@ -20,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The work of an outage grows with the servers that died, and not with the fleet. Work is counted as the bytes that evaluation
@@ -30,10 +31,14 @@ class OutageCostTest {
     private static final int INTERVAL = 15;
     private static final Duration TTL = Duration.ofSeconds(55);
 
+    static List<Path> folders() {
+        return List.of(Path.of("rules"), Releases.rules("a869089e"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"rules", "src/test/resources/upgrade/a869089e/rules"})
-    void oneDeadServerMakesAScrapeNoDearerInALargerFleet(String folder) throws Exception {
-        RuleSet rules = RuleSet.load(Path.of(folder));
+    @MethodSource("folders")
+    void oneDeadServerMakesAScrapeNoDearerInALargerFleet(Path folder) throws Exception {
+        RuleSet rules = RuleSet.load(folder);
         work(rules, 10, 1);
 
         assertThat(work(rules, 400, 1) / 400).isLessThan(work(rules, 50, 1) / 50 * 5 / 4);

@@ -2,6 +2,7 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Releases;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
@@ -9,7 +10,6 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.model.Severity;
 import io.tocsin.oncall.Recipients;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,9 +25,7 @@ class ReleasedCausesTest extends SharedRulesFixture {
         Map<String, String> texts = new HashMap<>();
         for (String file :
                 List.of("threshold/external", "cause/instance_down", "cause/node_failure", "routing/slack")) {
-            texts.put(
-                    file + ".drl",
-                    Files.readString(Path.of("src/test/resources/upgrade/ccae0988/rules", file + ".drl")));
+            texts.put(file + ".drl", Files.readString(Releases.rules("ccae0988").resolve(file + ".drl")));
         }
         texts.put("routing/teams.csv", "labels,receivers,escalate\nteam=lab,nobody,never\nteam=shop,shop,never\n");
         texts.put("site/broken_disk.drl", MonitorFixture.HEADER + """

@@ -4,6 +4,7 @@ import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.tocsin.Releases;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.CounterStep;
 import io.tocsin.model.Head;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Windows and totals that the release a869089e has saved go on with their whole past, and are steady from their next reading. */
 class ReleasedWindowsTest {
     /** The block that the release saved under {@link #RULES} after {@link #play} for the seconds 0 to 3,999. */
-    private static final Path SAVED = Path.of("src/test/resources/upgrade/a869089e/windows.block");
+    private static final Path SAVED = Releases.folder("a869089e").resolve("windows.block");
 
     static final String RULES = """
             rule "windows"

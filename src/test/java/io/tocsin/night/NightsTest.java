@@ -3,6 +3,7 @@ package io.tocsin.night;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.tocsin.KeptRules;
+import io.tocsin.Releases;
 import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import java.io.IOException;
@@ -212,8 +213,8 @@ class NightsTest {
     @Test
     @Slow
     void soDoesItWithTheRulesOfThePreviousRelease() throws Exception {
-        simulate(Path.of("src/test/resources/upgrade/ccae0988/rules"), NightGenerator::night, Math.max(1, NIGHTS / 4));
-        simulate(Path.of("src/test/resources/upgrade/bcbc7798/rules"), NightGenerator::night, Math.max(1, NIGHTS / 4));
+        simulate(Releases.rules("ccae0988"), NightGenerator::night, Math.max(1, NIGHTS / 4));
+        simulate(Releases.rules("bcbc7798"), NightGenerator::night, Math.max(1, NIGHTS / 4));
     }
 
     private static void simulate(Path folder, LongFunction<Night> generator, long nights) throws Exception {

@@ -3,6 +3,7 @@ package io.tocsin.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tocsin.Releases;
 import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
@@ -409,7 +410,7 @@ class PastWhyNotTest {
     /** The values are those of the release's own replay.json. */
     @Test
     void recordingOfAReleaseIsExplainedByTheRulesInForce() throws IOException {
-        Path released = Path.of("src/test/resources/upgrade/0.1.0/data/recordings");
+        Path released = Releases.folder("0.1.0").resolve("data/recordings");
         var question =
                 new PastWhyNot.Question("memory is at 95", "web-1", "main", Instant.parse("2026-12-20T10:22:30Z"));
 

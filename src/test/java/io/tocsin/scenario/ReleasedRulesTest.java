@@ -2,6 +2,8 @@ package io.tocsin.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Release;
+import io.tocsin.Releases;
 import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import java.nio.file.Files;
@@ -16,8 +18,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /** Upgraders keep their rules folder: that of each release loads, and its scenarios fail only where the upgrade steps say so. */
 class ReleasedRulesTest {
-    private static final List<String> RELEASES =
-            List.of("0.1.0", "9947d939", "ccae0988", "a869089e", "bcbc7798", "9ca00f9b");
+    private static final List<String> OLDER = Releases.olderSince("0.1.0");
 
     /** The cases that expect a flapping critical alert not to escalate. */
     private static final List<String> FLAPPING = Stream.of(
@@ -41,11 +42,17 @@ class ReleasedRulesTest {
             "bcbc7798",
             FLAPPING);
 
-    @ParameterizedTest
-    @FieldSource("RELEASES")
+    @Test
     @Slow
+    void scenariosOfThePreviousReleaseFailOnlyWhereAResultWasCorrected() throws Exception {
+        scenariosFailOnlyWhereAResultWasCorrected(Releases.PREVIOUS);
+    }
+
+    @ParameterizedTest
+    @FieldSource("OLDER")
+    @Release
     void scenariosFailOnlyWhereAResultWasCorrected(String release) throws Exception {
-        Path folder = Path.of("src/test/resources/upgrade", release, "rules");
+        Path folder = Releases.rules(release);
         List<String> failed = new ArrayList<>();
         try (RuleSet rules = RuleSet.load(folder);
                 Stream<Path> walk = Files.walk(folder)) {
@@ -67,7 +74,7 @@ class ReleasedRulesTest {
 
     @Test
     void scenariosAboutPeoplePassAsTheyDid() throws Exception {
-        Path release = Path.of("src/test/resources/upgrade/a869089e");
+        Path release = Releases.folder("a869089e");
         try (RuleSet rules = RuleSet.load(release.resolve("rules"))) {
             assertThat(new ScenarioRunner(rules).run(ScenarioReader.read(release.resolve("people.scenario.yaml"))))
                     .hasSize(3)

@@ -2,6 +2,7 @@ package io.tocsin.cli.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Releases;
 import io.tocsin.cli.CliFixture;
 import io.tocsin.cli.CliFixture.Result;
 import io.tocsin.cli.run.check.RuleCheck;
@@ -22,8 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code rules update} on the files of real releases. Most cases keep only a few rules, which compile quickly. */
 class RulesUpdateCommandTest {
-    private static final Path RELEASES = Path.of("src/test/resources/upgrade");
-
     private final CliFixture cli = new CliFixture();
 
     @TempDir
@@ -51,7 +50,7 @@ class RulesUpdateCommandTest {
     /** The present rule on disks proves this release, so that all that is missing counts as deleted. */
     private void installOldCpuRule() throws IOException {
         copy(Path.of("rules"), "trend/disk_full", "routing/log");
-        copy(RELEASES.resolve("a869089e/rules"), "threshold/cpu");
+        copy(Releases.rules("a869089e"), "threshold/cpu");
     }
 
     private Result run(String... words) {
@@ -70,7 +69,7 @@ class RulesUpdateCommandTest {
 
     @Test
     void folderOfTheFirstReleaseBecomesThePresentOneAndItsFilesAreKept() throws Exception {
-        RuleTree former = RuleTree.read(RELEASES.resolve("0.1.0/rules"));
+        RuleTree former = RuleTree.read(Releases.rules("0.1.0"));
         former.writeTo(rules);
 
         Result result = run("rules", "update", "-o", "json");
@@ -89,8 +88,8 @@ class RulesUpdateCommandTest {
         List<String> known = ShippedFiles.released().stream()
                 .map(line -> line.split(" ", 2)[1])
                 .toList();
-        for (String release : List.of("0.1.0", "9947d939", "ccae0988", "a869089e", "bcbc7798", "9ca00f9b")) {
-            Path folder = RELEASES.resolve(release);
+        for (String release : Releases.ALL) {
+            Path folder = Releases.folder(release);
             try (Stream<Path> files = Files.walk(folder.resolve("rules"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     byte[] hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file));

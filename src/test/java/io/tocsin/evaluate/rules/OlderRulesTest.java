@@ -2,6 +2,7 @@ package io.tocsin.evaluate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Releases;
 import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.parse.RuleFolder;
@@ -25,7 +26,7 @@ class OlderRulesTest {
     }
 
     private static Map<String, String> released(String release) {
-        return texts(Path.of("src/test/resources/upgrade", release, "rules"));
+        return texts(Releases.rules(release));
     }
 
     /** Only the files that name causes, route or escalate, and the one that raises {@code disk_full}. */

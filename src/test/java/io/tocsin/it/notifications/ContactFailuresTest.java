@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
+import io.tocsin.Releases;
 import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ContactFailuresTest {
     private static final String ANN_BY_SMS = "ann: {phone: \"+12025550123\", ways: [sms]}";
     private static final String BOB_BY_SMS = "bob: {phone: \"+436601234568\", ways: [sms]}";
-    private static final Path RELEASED = Path.of("src/test/resources/upgrade/ccae0988/rules");
+    private static final Path RELEASED = Releases.rules("ccae0988");
     private static final String RULES = """
             package rules;
 

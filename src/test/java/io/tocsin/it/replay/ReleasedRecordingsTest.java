@@ -2,6 +2,8 @@ package io.tocsin.it.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Release;
+import io.tocsin.Releases;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
 import io.tocsin.platform.clock.ManualClock;
@@ -14,25 +16,34 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /**
  * Recordings that released versions wrote by {@code upgrade/record.sh} give the results that those versions got. {@link io.tocsin.it.upgrade.UpgradeIT}
  * has those of 0.1.0.
  */
 class ReleasedRecordingsTest {
+    private static final List<String> OLDER = Releases.olderSince("9947d939");
+    private static final List<String> WITHOUT_SETTINGS = List.of("9947d939", "ccae0988");
     private static final List<String> RULES = List.of(
             "threshold/memory.drl", "threshold/external.drl", "routing/log.drl", "escalation/ladder_critical.drl");
 
     @TempDir
     Path folder;
 
+    @Test
+    void replayAndWhyNotSeeWhatThePreviousReleaseSaw() throws IOException {
+        replayAndWhyNotSeeWhatTheReleaseSaw(Releases.PREVIOUS);
+    }
+
     @ParameterizedTest
-    @CsvSource({"9947d939, true", "ccae0988, true", "a869089e, false", "bcbc7798, false", "9ca00f9b, false"})
-    void replayAndWhyNotSeeWhatTheReleaseSaw(String release, boolean lacksSettings) throws IOException {
-        Path released = PackagedJar.PROJECT.resolve("src/test/resources/upgrade/" + release);
+    @FieldSource("OLDER")
+    @Release
+    void replayAndWhyNotSeeWhatTheReleaseSaw(String release) throws IOException {
+        Path released = Releases.folder(release);
         Path rules = folder.resolve("rules");
         for (String file : RULES) {
             copy(released.resolve("rules/" + file), rules.resolve(file));
@@ -66,7 +77,7 @@ class ReleasedRecordingsTest {
 
             assertThat(answer.all()).contains("is 40, 45 short");
             assertThat(answer.all().contains("an earlier version wrote this recording"))
-                    .isEqualTo(lacksSettings);
+                    .isEqualTo(WITHOUT_SETTINGS.contains(release));
             assertThat(tocsin.run("status").out()).containsPattern("recording +off.*reaches back");
         }
     }

@@ -4,6 +4,7 @@ import static io.tocsin.fake.FakeQueryServer.vector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Releases;
 import io.tocsin.Slow;
 import io.tocsin.fake.FakeQueryServer;
 import io.tocsin.it.EditedRules;
@@ -133,7 +134,7 @@ class QueriesTest {
     void deadServerIsOneAlertUnderTheRulesOfAnEarlierRelease() throws IOException {
         Path rules = rules("routing/log");
         Files.copy(
-                Path.of("src/test/resources/upgrade/ccae0988/rules/threshold/external.drl"),
+                Releases.rules("ccae0988").resolve("threshold/external.drl"),
                 rules.resolve("threshold/external.drl"),
                 StandardCopyOption.REPLACE_EXISTING);
         server.answer("lag", vector("12"));

@@ -19,8 +19,8 @@ import java.util.zip.ZipEntry;
 /**
  * Lists what users of a version depend on: options, HTTP calls and metrics. Asks the program itself, and its
  * documentation where another test compares that with the program. Needs only the JDK and a jar of Tocsin, so that it
- * also runs on a released version: {@code java -cp target/tocsin.jar PublicSurface.java PROJECT FOLDER} writes one file
- * for each list.
+ * also runs on a released version: {@code java -cp target/tocsin.jar PublicSurface.java PROJECT} prints each line
+ * after the name of its list.
  */
 final class PublicSurface {
     private static final Pattern FUNCTION = Pattern.compile("function _picocli_(\\w+)\\(\\)");
@@ -35,11 +35,9 @@ final class PublicSurface {
     }
 
     public static void main(String... words) throws IOException {
-        Path folder = Files.createDirectories(Path.of(words[1]));
-        for (Map.Entry<String, Set<String>> list :
-                new PublicSurface(Path.of(words[0])).lists().entrySet()) {
-            Files.write(folder.resolve(list.getKey() + ".txt"), list.getValue());
-        }
+        new PublicSurface(Path.of(words[0]))
+                .lists()
+                .forEach((kind, lines) -> lines.forEach(line -> System.out.println(kind + " " + line)));
     }
 
     /** All lists, by kind. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.Release;
+import io.tocsin.Releases;
 import io.tocsin.Slow;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.it.HttpCaller;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -44,7 +47,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * database. The releases wrote these themselves, driven by {@code upgrade/store.py}, which also saved what their API said last.
  */
 class ReleasedStoresTest {
-    private static final Path RELEASES = PackagedJar.PROJECT.resolve("src/test/resources/upgrade");
+    private static final List<String> OLDER = Releases.olderSince("0.1.0");
+    private static final List<String> WITH_BACKUPS = Releases.olderSince("9947d939");
+    private static final List<String> WITH_SHARED_RULES = Releases.olderSince("a869089e");
     private static final String EDITED = "threshold/memory.drl";
 
     /** Fields of an open alert that a restart changes, as its readings are stale then. */
@@ -69,13 +74,25 @@ class ReleasedStoresTest {
     }
 
     @Test
-    void dataFolderOfTheLatestReleaseOpens() throws IOException {
-        dataFolderOpens("9ca00f9b");
+    void dataFolderOfThePreviousReleaseOpens() throws IOException {
+        dataFolderOpens(Releases.PREVIOUS);
+    }
+
+    @Test
+    @Slow
+    void backupOfThePreviousReleaseIsRestored() throws IOException {
+        backupIsRestored(Releases.PREVIOUS);
+    }
+
+    @Test
+    @Slow
+    void newMemberTakesOverFromThePreviousRelease() throws IOException, SQLException {
+        newMemberTakesOverAlertsAndSharedRules(Releases.PREVIOUS);
     }
 
     @ParameterizedTest
-    @Slow
-    @ValueSource(strings = {"0.1.0", "9947d939", "ccae0988", "a869089e", "bcbc7798"})
+    @Release
+    @FieldSource("OLDER")
     void dataFolderOpens(String release) throws IOException {
         prepare(release, "sqlite");
         unpack(release, "");
@@ -85,8 +102,8 @@ class ReleasedStoresTest {
     }
 
     @ParameterizedTest
-    @Slow
-    @ValueSource(strings = {"9947d939", "ccae0988", "a869089e", "bcbc7798", "9ca00f9b"})
+    @Release
+    @FieldSource("WITH_BACKUPS")
     void backupIsRestored(String release) throws IOException {
         prepare(release, "sqlite");
         PackagedJar.Result restored = LocalAppliance.command(
@@ -106,7 +123,7 @@ class ReleasedStoresTest {
     }
 
     @ParameterizedTest
-    @Slow
+    @Release
     @ValueSource(strings = {"0.1.0", "9947d939", "ccae0988"})
     void postgresqlOpens(String release) throws IOException, SQLException {
         prepareOnPostgresql(release);
@@ -115,8 +132,8 @@ class ReleasedStoresTest {
     }
 
     @ParameterizedTest
-    @Slow
-    @ValueSource(strings = {"a869089e", "bcbc7798", "9ca00f9b"})
+    @Release
+    @FieldSource("WITH_SHARED_RULES")
     void newMemberTakesOverAlertsAndSharedRules(String release) throws IOException, SQLException {
         prepareOnPostgresql(release);
         Path edited = folder.resolve("rules").resolve(EDITED);
@@ -297,7 +314,7 @@ class ReleasedStoresTest {
     }
 
     private static Path stored(String release, String name) {
-        return RELEASES.resolve(release).resolve("stored").resolve(name);
+        return Releases.folder(release).resolve("stored").resolve(name);
     }
 
     private static String gunzip(Path file) throws IOException {

@@ -3,8 +3,8 @@ package io.tocsin.it.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Releases;
 import io.tocsin.Slow;
-import io.tocsin.it.ChildProcess;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
 import io.tocsin.store.PostgresServer;
@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,15 +22,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two members share rules while one of them is still of the previous release. With {@code -Dtocsin.previous=JAR}, that one is a process
- * of this jar. Otherwise it is a present member whose heartbeat names the previous schema, which is all that the other goes by.
+ * Two members share rules while one of them is of a release that knows less of the language of rules. That one is a present member whose
+ * heartbeat names an earlier schema, which is all that the other goes by. {@link RollingUpgradeIT} runs the real previous release.
  */
 @Timeout(600)
 @Slow
 class RollingUpgradeTest {
-    private static final String PREVIOUS_JAR = System.getProperty("tocsin.previous");
     private static final int PREVIOUS_SCHEMA = 27;
-    private static final Path RELEASED = Path.of("src/test/resources/upgrade/a869089e/rules");
+    private static final Path RELEASED = Releases.rules("a869089e");
     private static final String DISK = "threshold/disk.drl";
     private static final String EXCEPTIONS = "exceptions.csv";
     private static final String ROUTES = "routing/teams.csv";
@@ -42,13 +40,9 @@ class RollingUpgradeTest {
     private final PostgresSettings database = PostgresServer.emptyDatabase();
     private LocalAppliance first;
     private LocalAppliance last;
-    private ChildProcess previous;
 
     @AfterEach
     void stop() {
-        if (previous != null) {
-            previous.close();
-        }
         first.close();
         last.close();
     }
@@ -89,11 +83,7 @@ class RollingUpgradeTest {
         awaitInForce(ROUTES, "critical,log");
         assertThat(inForce(first).fieldNames()).doesNotContain(EXCEPTIONS);
 
-        if (previous == null) {
-            last.stop();
-        } else {
-            previous.close();
-        }
+        last.stop();
         last.start();
         awaitInForce(EXCEPTIONS, "db1,92");
         awaitInForce(DISK, "limit(86)");
@@ -123,25 +113,11 @@ class RollingUpgradeTest {
                 "hazelcast.members=127.0.0.1:" + self.busPort() + ",127.0.0.1:" + other.busPort());
     }
 
-    /** Starts it with the ports and the folder of {@link #last}, which takes its place later. */
     private void startPreviousRelease() throws Exception {
-        if (PREVIOUS_JAR == null) {
-            last.start();
-            try (Connection connection = PostgresServer.connect(database);
-                    Statement sql = connection.createStatement()) {
-                await().until(() -> sql.executeUpdate("UPDATE holder SET schema_version = " + PREVIOUS_SCHEMA) == 1);
-            }
-        } else {
-            List<String> command = new ArrayList<>(List.of(PackagedJar.JAVA));
-            command.addAll(PackagedJar.QUICK);
-            command.add("-Dhazelcast.partition.count=" + Integer.getInteger("hazelcast.partition.count", 271));
-            command.addAll(List.of("-jar", PREVIOUS_JAR, "run", "--set", "http.port=" + last.port()));
-            settings("last", last, first).forEach(setting -> command.addAll(List.of("--set", setting)));
-            previous = new ChildProcess(
-                    folder.resolve("previous.log"),
-                    new ProcessBuilder(command)
-                            .directory(folder.resolve("last").toFile())
-                            .redirectErrorStream(true));
+        last.start();
+        try (Connection connection = PostgresServer.connect(database);
+                Statement sql = connection.createStatement()) {
+            await().until(() -> sql.executeUpdate("UPDATE holder SET schema_version = " + PREVIOUS_SCHEMA) == 1);
         }
         await().until(() -> last.http()
                 .get("/api/v1/rules")

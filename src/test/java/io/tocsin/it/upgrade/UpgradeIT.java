@@ -4,6 +4,7 @@ import static io.tocsin.it.upgrade.ReleasedJson.assertContains;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Releases;
 import io.tocsin.Slow;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakeSlack;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Slow
 class UpgradeIT {
-    private static final Path RELEASED = PackagedJar.PROJECT.resolve("src/test/resources/upgrade/0.1.0");
+    private static final Path RELEASED = Releases.folder("0.1.0");
 
     /** Fields of an open alert that a restart changes, as its readings are stale then and its escalation continues. */
     private static final List<String> RESTARTED = List.of(
@@ -182,14 +183,11 @@ class UpgradeIT {
     @Test
     void publicInterfacesStillExist() throws IOException {
         Map<String, Set<String>> present = new PublicSurface(PackagedJar.PROJECT).lists();
-        for (String version : List.of("0.1.0", "9947d939", "bcbc7798", "9ca00f9b")) {
-            for (Map.Entry<String, Set<String>> list : present.entrySet()) {
-                Path file = RELEASED.resolveSibling(version).resolve("surface/" + list.getKey() + ".txt");
-                Set<String> gone = new HashSet<>(Files.readAllLines(file));
-                assertThat(gone).isNotEmpty();
-                gone.removeAll(list.getValue());
-                assertThat(gone).as("%s of %s", list.getKey(), version).isEmpty();
-            }
+        for (Map.Entry<String, Set<String>> list : present.entrySet()) {
+            Set<String> gone = new HashSet<>(Releases.names(list.getKey()));
+            assertThat(gone).isNotEmpty();
+            gone.removeAll(list.getValue());
+            assertThat(gone).as(list.getKey()).isEmpty();
         }
     }
 

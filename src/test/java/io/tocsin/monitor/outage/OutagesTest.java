@@ -6,6 +6,7 @@ import static io.tocsin.monitor.outage.Site.Watched.SCRAPED;
 import static io.tocsin.monitor.outage.Site.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Releases;
 import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.TransientNodeSettings;
@@ -15,7 +16,6 @@ import io.tocsin.model.Topology;
 import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.SharedRulesFixture;
 import io.tocsin.monitor.outage.Site.Watched;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -203,7 +203,7 @@ class OutagesTest {
     void updateOfTheRulesPagesNobodyAgainAndAReloadContinuesAnOutage() throws Exception {
         site.add(1, 40, SCRAPED, any -> "");
         site.restart();
-        try (RuleSet released = RuleSet.load(Path.of("src/test/resources/upgrade/bcbc7798/rules"))) {
+        try (RuleSet released = RuleSet.load(Releases.rules("bcbc7798"))) {
             site.reload(released);
             die(servers(1, 6), 200);
             assertThat(site.messages("slack")).hasSize(6);

@@ -3,6 +3,7 @@ package io.tocsin.cli.rules.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.tocsin.Releases;
 import io.tocsin.cli.rules.update.UpdatePlan.Outcome;
 import io.tocsin.evaluate.parse.RuleFolder;
 import java.io.IOException;
@@ -99,7 +100,7 @@ class UpdatePlanTest {
                 "site",
                 Map.of(
                         rule,
-                        Files.readString(Path.of("src/test/resources/upgrade/a869089e", rule)),
+                        Files.readString(Releases.folder("a869089e").resolve(rule)),
                         runbook,
                         shipped.text(runbook),
                         "config/exporters/node.yaml",
@@ -187,16 +188,13 @@ class UpdatePlanTest {
     @Test
     void rulesOfEveryReleaseCountAsUneditedAndGetAllNewDefaults() throws IOException {
         DefaultFiles shipped = DefaultFiles.shipped();
-        try (Stream<Path> releases = Files.list(Path.of("src/test/resources/upgrade"))) {
-            assertThat(releases.filter(Files::isDirectory))
-                    .isNotEmpty()
-                    .allSatisfy(release -> assertThat(
-                                    UpdatePlan.of(new Installation(release.resolve("rules"), null), shipped, List.of())
-                                            .entries())
-                            .as("run hashes.sh for " + release)
-                            .filteredOn(one -> !one.outcome().changes())
-                            .extracting(UpdatePlan.Entry::name)
-                            .isSubsetOf("rules/README.md"));
-        }
+        assertThat(Releases.ALL)
+                .allSatisfy(release -> assertThat(
+                                UpdatePlan.of(new Installation(Releases.rules(release), null), shipped, List.of())
+                                        .entries())
+                        .as("run hashes.sh for " + release)
+                        .filteredOn(one -> !one.outcome().changes())
+                        .extracting(UpdatePlan.Entry::name)
+                        .isSubsetOf("rules/README.md"));
     }
 }

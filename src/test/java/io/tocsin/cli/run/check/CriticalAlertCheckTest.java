@@ -2,6 +2,7 @@ package io.tocsin.cli.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Releases;
 import io.tocsin.Slow;
 import io.tocsin.cli.CliFixture;
 import io.tocsin.cli.CliFixture.Result;
@@ -113,7 +114,7 @@ class CriticalAlertCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"9947d939", "ccae0988", "a869089e", "bcbc7798", "9ca00f9b"})
+    @ValueSource(strings = {"9947d939", "ccae0988", "a869089e", "bcbc7798", "9ca00f9b", "0.2.0"})
     void routesOfEarlierReleasesCountAsUnedited(String release) throws IOException {
         List<String> escalations =
                 List.of("escalation/ladder_critical.drl", "escalation/ladder_warning.drl", "escalation/quorum_top.drl");
@@ -121,7 +122,7 @@ class CriticalAlertCheckTest {
         files.addAll(List.of("routing/slack.drl", "routing/pagerduty.drl"));
         for (String file : files) {
             Files.copy(
-                    Path.of("src/test/resources/upgrade", release, "rules", file),
+                    Releases.rules(release).resolve(file),
                     project.resolve("rules").resolve(file),
                     StandardCopyOption.REPLACE_EXISTING);
         }
