@@ -35,7 +35,9 @@ public final class PackagedJar {
             "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:+UseTransparentHugePages");
 
-    private static final Path JAR = PROJECT.resolve("target/tocsin.jar");
+    /** The jar of this build. */
+    public static final Path JAR = PROJECT.resolve("target/tocsin.jar");
+
     private static final Path COMPILED = PROJECT.resolve("target/compiled");
 
     /** The commands that load the rule engine, whose classes are in the larger archive. */
@@ -56,6 +58,10 @@ public final class PackagedJar {
     }
 
     public static List<String> command(List<String> flags, List<String> words) {
+        return command(JAR, flags, words);
+    }
+
+    static List<String> command(Path jar, List<String> flags, List<String> words) {
         List<String> command = new ArrayList<>();
         command.add(JAVA);
         // tests with the same rules compile them only once
@@ -64,10 +70,10 @@ public final class PackagedJar {
         // only -Pall starts enough processes to gain by writing the archives
         File archive = JAR.resolveSibling(WITH_ENGINE.contains(words.get(0)) ? "run.jsa" : "commands.jsa")
                 .toFile();
-        if (archive.lastModified() > JAR.toFile().lastModified()) {
+        if (jar.equals(JAR) && archive.lastModified() > JAR.toFile().lastModified()) {
             command.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
         }
-        command.addAll(List.of("-jar", JAR.toString()));
+        command.addAll(List.of("-jar", jar.toString()));
         command.addAll(words);
         return command;
     }

@@ -31,6 +31,7 @@ public final class ProcessAppliance extends MemberProcess {
     private final HttpCaller http = new HttpCaller(url());
     private List<String> flags = PackagedJar.QUICK;
     private List<String> before = List.of();
+    private Path jar = PackagedJar.JAR;
     private Path data;
     private volatile boolean avoided;
 
@@ -98,6 +99,12 @@ public final class ProcessAppliance extends MemberProcess {
                 + busPorts.stream().map(one -> "127.0.0.1:" + one).collect(Collectors.joining(",")));
     }
 
+    /** Sets the jar of the next start, such as that of another release. */
+    public ProcessAppliance jar(Path other) {
+        jar = other;
+        return this;
+    }
+
     /** Sets the data folder. */
     public ProcessAppliance data(Path other) {
         data = other;
@@ -137,7 +144,7 @@ public final class ProcessAppliance extends MemberProcess {
                 "--set",
                 "http.port=" + port()));
         sets.forEach(value -> words.addAll(List.of("--set", value)));
-        return PackagedJar.command(flags, words);
+        return PackagedJar.command(jar, flags, words);
     }
 
     /**

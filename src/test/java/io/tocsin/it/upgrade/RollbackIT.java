@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.bench.process.MemberProcess;
 import io.tocsin.it.HttpCaller;
@@ -29,12 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the commands of the pages on backup and upgrade, with this machine's addresses and folders in place of the examples. The old
- * version is the jar that {@code -Dtocsin.previous} names, or else the present one.
+ * version of the rollback is the {@linkplain PreviousJar real previous release}.
  */
 @Slow
 class RollbackIT {
     private static final Path JAR = PackagedJar.PROJECT.resolve("target/tocsin.jar");
-    private static final Path PREVIOUS = Path.of(System.getProperty("tocsin.previous", JAR.toString()));
     private static final String OLD = "cd tocsin-OLD\n";
     private static final String VERSION = "SELECT max(installed_rank) FROM schema_history";
 
@@ -137,8 +137,9 @@ class RollbackIT {
     }
 
     @Test
+    @Release
     void incidentsContinueThroughAnUpgradeARollbackAndAnotherUpgrade() throws IOException {
-        configure(unpack("tocsin-OLD", PREVIOUS));
+        configure(unpack("tocsin-OLD", PreviousJar.find()));
         tocsin.type(OLD + "./tocsin run").awaitReady();
         nodes.fail(http, List.of("before", "acknowledged"));
         nodes.acknowledge(http, "acknowledged");
@@ -154,9 +155,7 @@ class RollbackIT {
         run(backup.block("RENAME"));
         tocsin.type(upgrade.block("./tocsin restore")).awaitReady();
         nodes.awaitListed(http, "firing", List.of("before"));
-        if (PREVIOUS.equals(JAR)) {
-            nodes.awaitProblem(http, "while this member was down");
-        }
+        nodes.awaitProblem(http, "while this member was down");
         assertThat(run(backup.block("SELECT"))).contains("since").doesNotContain("before");
         run(backup.block("DROP DATABASE"));
         nodes.fail(http, List.of("since"));
@@ -203,6 +202,7 @@ class RollbackIT {
     }
 
     @Test
+    @Release
     void messageAboutLeftoverTablesGivesTheRepair() throws IOException {
         configure(unpack("tocsin-OLD", JAR));
         migrateTo(21);
