@@ -27,6 +27,10 @@
     <deb.maintainer>The Tocsin authors &lt;&gt;</deb.maintainer>
     <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- the previous release: .ci/release upgrades from it, and files that have not changed since then keep their format -->
+    <tocsin.previous.commit>cb3304dc47a7f13ce3c625d8bfc630fc360111bb</tocsin.previous.commit>
+    <tocsin.began>${maven.build.timestamp}</tocsin.began>
+
     <!-- Surefire and Failsafe both read the settings from here to argLine. Tests with the tag slow need the profile all. -->
     <excludedGroups>slow</excludedGroups>
     <skipITs>false</skipITs>
@@ -929,6 +933,22 @@
               </arguments>
             </configuration>
           </execution>
+          <execution>
+            <id>slowest</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>src/test/java/io/tocsin/SlowestClasses.java</argument>
+                <argument>${project.build.directory}</argument>
+                <argument>${tocsin.began}</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -1067,6 +1087,8 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.12.0</version>
         <configuration>
+          <!-- set by the execution formatted-since below; without it, Spotless takes all files -->
+          <ratchetFrom>${formattedSince}</ratchetFrom>
           <java>
             <includes>
               <include>src/main/java/**/*.java</include>
@@ -1103,6 +1125,31 @@
               </sources>
             </configuration>
           </execution>
+          <execution>
+            <!-- Spotless would fail where the commit is missing, as in an archive of the source or a shallow clone -->
+            <id>formatted-since</id>
+            <phase>post-integration-test</phase>
+            <goals>
+              <goal>bsh-property</goal>
+            </goals>
+            <configuration>
+              <properties>
+                <property>formattedSince</property>
+              </properties>
+              <source>
+                commit = "${tocsin.previous.commit}";
+                boolean known;
+                try {
+                  git = new ProcessBuilder(new String[] {"git", "merge-base", "--is-ancestor", commit, "HEAD"});
+                  known = git.directory(project.getBasedir()).start().waitFor() == 0;
+                } catch (java.io.IOException noGit) {
+                  known = false;
+                }
+                formattedSince = known ? commit : "NONE";
+                log.info(known ? "Checking the format of the files changed since " + commit : "Checking the format of all files");
+              </source>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>
@@ -1120,7 +1167,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- also the tests with the tag slow, and the programs that they need; with -Dgroups=slow, only those -->
+      <!-- the tests of all three tiers, and the programs that they need; .ci/run and .ci/release choose among them by tags -->
       <id>all</id>
       <properties>
         <excludedGroups/>

@@ -29,10 +29,10 @@ jobs:
           apt-get install -y --no-install-recommends ca-certificates curl git maven openjdk-17-jdk-headless openssl procps unzip
       - uses: actions/checkout@v5
         with:
-          # The upgrade tests build earlier releases from the history.
+          # With the history, only the files that have changed since the previous release have their format checked.
           fetch-depth: 0
           persist-credentials: false
-      - name: Run all tests
+      - name: Run the tests of a submission
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           .ci/run

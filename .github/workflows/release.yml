@@ -1,4 +1,4 @@
-# Tests a tag such as v0.2.0, builds and starts its release files, and attaches them to a draft, which a person then publishes.
+# Tests a tag such as v0.3.0, builds and starts its release files, and attaches them to a draft, which a person then publishes.
 # This workflow has been checked with actionlint, but has not run on GitHub yet.
 name: Release
 
@@ -13,8 +13,11 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yml
 
+  release-check:
+    uses: ./.github/workflows/release-check.yml
+
   release:
-    needs: test
+    needs: [test, release-check]
     permissions:
       contents: write
     runs-on: ubuntu-24.04
@@ -58,6 +61,7 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
+          awk '/^## / { section++ } section == 1' ../CHANGELOG.md >notes.md
           mapfile -t files < <(cut -c 67- SHA256SUMS)
           gh release create "$GITHUB_REF_NAME" --draft --verify-tag --title "Tocsin ${GITHUB_REF_NAME#v}" \
-            --notes-file ../CHANGELOG.md SHA256SUMS "${files[@]}"
+            --notes-file notes.md SHA256SUMS "${files[@]}"

@@ -22,11 +22,13 @@ import net.jqwik.api.sessions.JqwikSession;
 /**
  * Gives each property test the same random values in every build, so that a build fails only because of what was changed.
  * {@code -Dtocsin.properties.seed=random} draws new values, {@code -Dtocsin.properties.seed=…} takes those of a failure,
- * and {@code -Dtocsin.properties.factor=50} tries 50 times as many.
+ * and {@code -Dtocsin.properties.factor=50} tries 50 times as many. With {@code -Dtocsin.properties.sample=4}, the classes
+ * {@code *Properties} try only the first quarter.
  */
 public final class PropertyRuns implements AroundPropertyHook {
     private static final String SEED = System.getProperty("tocsin.properties.seed", "1");
     private static final int FACTOR = Integer.getInteger("tocsin.properties.factor", 1);
+    private static final int SAMPLE = Integer.getInteger("tocsin.properties.sample", 1);
 
     @Override
     public PropagationMode propagateTo() {
@@ -39,7 +41,7 @@ public final class PropertyRuns implements AroundPropertyHook {
         if (!SEED.equals("random") && attributes.seed().isEmpty()) {
             attributes.setSeed(SEED);
         }
-        attributes.setTries(attributes.tries().orElse(1_000) * FACTOR);
+        attributes.setTries(Math.max(1, attributes.tries().orElse(1_000) * FACTOR / SAMPLE));
         return property.execute();
     }
 

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a test that {@code mvn -B verify} leaves out and {@code -Pall} adds. Such a test takes more than a few seconds, or needs
+ * Marks a test that {@code mvn -B verify} leaves out and {@code .ci/run} adds. Such a test takes more than about two seconds, or needs
  * a program beside Java: a browser, Prometheus, PostgreSQL or npm.
  */
 @Tag(Slow.TAG)

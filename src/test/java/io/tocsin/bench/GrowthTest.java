@@ -2,6 +2,7 @@ package io.tocsin.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.cli.output.AnsiStyle;
 import io.vertx.core.json.JsonObject;
 import java.io.StringReader;
@@ -13,6 +14,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.xml.sax.InputSource;
 
+@Slow
 class GrowthTest {
     private static final Duration SHORT = Duration.ofMillis(70);
 

@@ -3,6 +3,7 @@ package io.tocsin.bus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tocsin.Slow;
 import io.tocsin.bus.TelemetryJson.Format;
 import io.tocsin.model.Telemetry;
 import io.vertx.core.json.JsonArray;
@@ -193,6 +194,7 @@ class MalformedBodyTest {
     }
 
     @Test
+    @Slow
     void arbitraryBytesCauseOnlyInvalidMessage() {
         Random random = new Random(7);
         byte[] good = bytes("[" + GOOD + "," + GOOD.replace("1}", "1.5e3,\"labels\":{\"é\":\"\\u0041\"}}") + "]");

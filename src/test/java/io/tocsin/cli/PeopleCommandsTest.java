@@ -2,6 +2,7 @@ package io.tocsin.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.api.access.AccountChanges;
 import io.tocsin.cli.CliFixture.Result;
 import java.io.ByteArrayInputStream;
@@ -103,6 +104,7 @@ class PeopleCommandsTest {
 
     @ParameterizedTest
     @CsvSource({"y, -q, true", "n, --color=never, false", ", --color=never, false", ", --remove-devices, true"})
+    @Slow
     void passwordChangesInItsLineAndDevicesAreRemovedOnlyOnRequest(String typed, String option, boolean removed)
             throws IOException {
         api.answer("/api/v1/push", 200, DEVICES).answer("/api/v1/push/devices/d1", 200, "{}");

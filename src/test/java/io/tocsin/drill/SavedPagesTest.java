@@ -2,6 +2,7 @@ package io.tocsin.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleFolder;
@@ -40,20 +41,46 @@ class SavedPagesTest {
         rules = RuleSet.of(RuleFolder.read(Path.of("rules"), false).texts());
     }
 
-    static List<Arguments> pages() throws IOException {
+    static List<SavedPages> pages() throws IOException {
         Pattern chosen = Pattern.compile(System.getProperty("tocsin.drills", ""));
         try (Stream<Path> files = Files.walk(SavedPages.FOLDER)) {
             return files.filter(file -> file.toString().endsWith(".pages")
                             && chosen.matcher(file.toString()).find())
                     .sorted()
                     .map(SavedPages::read)
-                    .flatMap(pages -> Stream.of(Playback.Way.values()).map(way -> Arguments.of(pages, way)))
                     .toList();
         }
     }
 
+    /** Each file has its turn at one way, so that a sample has all files and all ways. */
+    private static boolean isSample(SavedPages pages, Playback.Way way) {
+        return Math.floorMod(pages.toString().hashCode(), Playback.Way.values().length) == way.ordinal();
+    }
+
+    private static Stream<Arguments> cases(boolean sample) throws IOException {
+        return pages().stream()
+                .flatMap(pages -> Stream.of(Playback.Way.values())
+                        .filter(way -> isSample(pages, way) == sample)
+                        .map(way -> Arguments.of(pages, way)));
+    }
+
+    static Stream<Arguments> oneWay() throws IOException {
+        return cases(true);
+    }
+
+    static Stream<Arguments> otherWays() throws IOException {
+        return cases(false);
+    }
+
     @ParameterizedTest(name = "{0} {1}")
-    @MethodSource("pages")
+    @MethodSource("otherWays")
+    @Release
+    void soItIsInTheOtherWays(SavedPages pages, Playback.Way way) throws Exception {
+        aFaultIsOneNotificationAndItsRepairAnother(pages, way);
+    }
+
+    @ParameterizedTest(name = "{0} {1}")
+    @MethodSource("oneWay")
     @Slow
     void aFaultIsOneNotificationAndItsRepairAnother(SavedPages pages, Playback.Way way) throws Exception {
         SoftAssertions softly = new SoftAssertions();

@@ -2,6 +2,7 @@ package io.tocsin.evaluate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.model.AlertKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,6 +61,7 @@ class TimeOfDayFactTest {
                 "Australia/Lord_Howe",
                 "-05:30"
             })
+    @Slow
     void hourIsTheLocalOneThroughoutTheYear(String name) throws RuleFault {
         ZoneId zone = ZoneId.of(name);
         int expiries = 0;

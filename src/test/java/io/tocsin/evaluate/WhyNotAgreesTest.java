@@ -2,7 +2,7 @@ package io.tocsin.evaluate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.why.Explanation;
@@ -89,7 +89,7 @@ class WhyNotAgreesTest {
     }
 
     @Test
-    @Slow
+    @Release
     void shippedRulesAreExplainedAsTheyFire() {
         checkAgreement(shipped);
     }

@@ -11,6 +11,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.FreePorts;
+import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.client.MemberKey;
 import io.tocsin.client.MemberTls;
@@ -135,6 +136,7 @@ class KeyedMembersTest {
     }
 
     @Test
+    @Release
     void keyIsChangedOneMemberAtATime() throws Exception {
         int[] ports = {FreePorts.free(), FreePorts.free()};
         Membership[] members = {member(key, ports[0], ports), member(key, ports[1], ports)};
@@ -167,6 +169,7 @@ class KeyedMembersTest {
 
     /** An application that runs through the first round of a change is then the oldest process, which admits all others. */
     @Test
+    @Release
     void oldestApplicationWithTheFormerKeyKeepsNoMemberFromStarting() throws Exception {
         int[] ports = {FreePorts.free(), FreePorts.free()};
         int shopPort = FreePorts.free();
@@ -198,6 +201,7 @@ class KeyedMembersTest {
     }
 
     @Test
+    @Release
     void startThatAYoungerApplicationWithTheFormerKeyHoldsUpNamesIt() throws Exception {
         int[] ports = {FreePorts.free(), FreePorts.free()};
         int shopPort = FreePorts.free();

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(600)
+@Slow
 class MembershipTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final List<Membership> started = new ArrayList<>();
@@ -156,7 +157,6 @@ class MembershipTest {
     }
 
     @Test
-    @Slow
     void listedMemberThatWasFrozenIsFoundOnceItResumes() throws Exception {
         int port = FreePorts.free();
         Membership first;
@@ -238,7 +238,6 @@ class MembershipTest {
     }
 
     @Test
-    @Slow
     void memberThatHangsIsTerminated() throws Exception {
         int port = FreePorts.free();
         Membership hanging = members(port, List.of());

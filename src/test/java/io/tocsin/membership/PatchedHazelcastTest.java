@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.spi.properties.ClusterProperty;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.client.MemberKey;
 import io.tocsin.client.PatchedHazelcast;
 import java.lang.management.ManagementFactory;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Slow
+@Release
 class PatchedHazelcastTest {
     private static final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
 

@@ -2,6 +2,7 @@ package io.tocsin.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Members on a simulated network, in which a connection to what is cut never ends, as with dropped packets. */
+@Slow
 class WorkSharingTest {
     private static final List<String> THREE = List.of("10.0.0.1:5701", "10.0.0.2:5701", "10.0.0.3:5701");
     private static final Work PAGERDUTY = Work.receiver("pagerduty");

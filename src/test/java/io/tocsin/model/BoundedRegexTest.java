@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.tocsin.Slow;
 import io.tocsin.silence.MatcherSet;
 import java.util.List;
 import java.util.Random;
@@ -64,6 +65,7 @@ class BoundedRegexTest {
     }
 
     @Test
+    @Slow
     void sizeBoundsTheCompiledProgramAndIsNeverAboveThatOfEarlierVersions() {
         Random random = new Random(1);
         int valid = 0;

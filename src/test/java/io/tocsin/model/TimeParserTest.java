@@ -3,6 +3,7 @@ package io.tocsin.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tocsin.Slow;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -112,6 +113,7 @@ class TimeParserTest {
                 "Z",
                 "+02:00"
             })
+    @Slow
     void whatIsPrintedCanBeTypedAgainAllYear(String zone) {
         TimeParser parser = new TimeParser(ZoneId.of(zone), FRIDAY.now());
         Instant first = Instant.parse("2026-01-01T00:15:00Z");

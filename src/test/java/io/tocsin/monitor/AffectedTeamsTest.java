@@ -2,6 +2,7 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LifeJson;
 import io.tocsin.model.Alert;
@@ -445,6 +446,7 @@ class AffectedTeamsTest extends SchedulesFixture {
     }
 
     @Test
+    @Slow
     void fiveThousandConsequencesInFiftyTeamsAreOneMessageATeamAndOnePageOfThePersonTheyShare() {
         List<String> teams = IntStream.range(0, 50).mapToObj(i -> "t" + i).toList();
         start(

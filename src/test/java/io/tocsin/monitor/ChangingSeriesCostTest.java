@@ -4,7 +4,7 @@ import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.evaluate.NodeLabelTable;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.tables.RouteFiles;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * While series come and go, the labels of their nodes are found again now and then. A lane that needs longer for this than the time
  * between two such walks never catches up. The work is measured in allocated bytes, which do not depend on the machine's load.
  */
-@Slow
+@Release
 class ChangingSeriesCostTest extends SharedRulesFixture {
     private static final int NODES = 200;
     private static final int SERIES = 130_000;

@@ -2,6 +2,7 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
@@ -482,6 +483,7 @@ class ConsequenceTest extends SharedRulesFixture {
     }
 
     @Test
+    @Slow
     void thousandsOfConsequencesAreOneNotification() {
         List<Telemetry> storm = new ArrayList<>();
         storm.add(metric("n1", "down", 0, 1));

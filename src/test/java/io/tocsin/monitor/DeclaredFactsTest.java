@@ -4,6 +4,7 @@ import static io.tocsin.monitor.MonitorFixture.rules;
 import static io.tocsin.monitor.SampleTelemetry.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
@@ -55,6 +56,7 @@ class DeclaredFactsTest {
                 "Window(metric == \"load\", over == \"2m\", mean > 8, $n : node)",
                 "Source(check == null, $n : node) accumulate(Metric(name == \"load\", node == $n, fresh, $v : value); $sum : sum($v); $sum > 12)"
             })
+    @Slow
     void alertBehavesAsIfItsRuleMatchedTheReadings(String condition) throws RuleProblems {
         String raise =
                 "rule \"raise\" when %s then insertLogical(Finding.of(\"x\", $n).warning(\"x\").holdFor(\"70s\").quietFor(\"10s\")); end\n";
@@ -289,7 +291,7 @@ class DeclaredFactsTest {
     }
 
     @Test
-    @Slow
+    @Release
     void hundredThousandFactsAreCountedInOneFiring() throws RuleProblems {
         try (RuleSet rules = rules(COUNT + OVERLOADED.replace("$n : node", "$n : subject"));
                 MonitorFixture monitor = new MonitorFixture(rules)) {

@@ -3,6 +3,7 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.RuleProblems;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Small rules as someone writes them who knows Drools: each is accepted and right, or refused with an alternative. */
+@Slow
 class DroolsStyleTest {
     record Case(String name, String expected, String drl) {
         @Override

@@ -3,7 +3,7 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LifeJson;
 import io.tocsin.model.Alert;
@@ -366,7 +366,7 @@ class EpisodesTest extends SchedulesFixture {
     }
 
     @Test
-    @Slow
+    @Release
     void thousandsOfProblemsLeaveOneAlertEachToWaitAndNoneInTheEnd() {
         start(BOSS, "db-chat");
         int nodes = 5000;

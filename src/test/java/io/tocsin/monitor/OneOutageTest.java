@@ -2,6 +2,7 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Outages of machines under the shipped rules, in whatever order Tocsin's scrapes, a Prometheus, a plugin and a missed check-in see
  * them. Each of three machines is scraped every 15 seconds; web-1 and web-2 are behind one switch.
  */
+@Slow
 class OneOutageTest extends SharedRulesFixture {
     private static final int BEGIN = 60;
     private static final int SCRAPE = 15;

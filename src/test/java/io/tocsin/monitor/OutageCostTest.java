@@ -3,6 +3,7 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.tocsin.Release;
 import io.tocsin.Releases;
 import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The work of an outage grows with the servers that died, and not with the fleet. Work is counted as the bytes that evaluation
  * allocates, which do not depend on the speed of the machine.
  */
+@Slow
 class OutageCostTest {
     private static final int INTERVAL = 15;
     private static final Duration TTL = Duration.ofSeconds(55);
@@ -57,7 +59,7 @@ class OutageCostTest {
     }
 
     @Test
-    @Slow
+    @Release
     void aDeathIsNoDearerInALargerOutage() throws Exception {
         RuleSet rules = SharedRulesFixture.shipped();
         long quiet = work(rules, 450, 1);

@@ -4,6 +4,7 @@ import static io.tocsin.monitor.SampleTelemetry.component;
 import static io.tocsin.monitor.SampleTelemetry.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
@@ -113,6 +114,7 @@ class OwnClockTest extends SharedRulesFixture {
     }
 
     @Test
+    @Slow
     void clockThatRunsSlowerUntilItIsRightHidesNothing() {
         for (int second = 0; second <= 11 * HOUR; second += 20) {
             double ahead = Math.max(0, HOUR - second / 10.0);

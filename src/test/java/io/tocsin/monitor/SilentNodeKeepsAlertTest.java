@@ -3,6 +3,7 @@ package io.tocsin.monitor;
 import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.TransientNodeSettings;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** A critical alert outlasts {@code stale_after} while its node is silent, whatever kind of fact its rule matches. */
+@Slow
 class SilentNodeKeepsAlertTest extends SharedRulesFixture {
     private static final int HOUR = 3600;
     private static final int DAY = 24 * HOUR;

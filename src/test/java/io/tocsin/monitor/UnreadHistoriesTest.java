@@ -3,6 +3,7 @@ package io.tocsin.monitor;
 import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.CounterStep;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Plays random histories to two monitors. A rule of one reads every metric, so it packs none. All that can be seen of series and
  * nodes must be the same in both.
  */
+@Slow
 class UnreadHistoriesTest {
     private static final String SILENT = """
             rule "a node is silent"

@@ -4,7 +4,7 @@ import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.CounterStep;
 import io.tocsin.model.Head;
@@ -162,7 +162,7 @@ class UnreadSeriesTest extends SharedRulesFixture {
     }
 
     @Test
-    @Slow
+    @Release
     void ruleThatBeginsToRead100000SeriesSeesThemAllAndWorksInProportion() throws Exception {
         try (RuleSet more = MonitorFixture.rules(RULES + ON_QUEUES)) {
             long few = bytesOfReading(10_000, more);

@@ -2,6 +2,7 @@ package io.tocsin.oncall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.Text;
 import io.tocsin.oncall.OnCallSettings.Cadence;
@@ -124,6 +125,7 @@ class ScheduleTest {
 
     /** Compares with a count of all turns one by one, and with the hours as the wall clock shows them. */
     @Test
+    @Slow
     void randomRotasAgreeWithASlowCount() {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);

@@ -3,6 +3,7 @@ package io.tocsin.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Head;
@@ -243,6 +244,7 @@ class AlertReadingsTest {
     }
 
     @Test
+    @Slow
     void fiveThousandSeriesBehindAnAlertLoseTheTimeBeforeItFirst() throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         LocalRecording member = member("one");

@@ -54,6 +54,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a replay says of an instant is what the live monitor said then. More histories: {@code -Dtocsin.histories=200}. */
+@Slow
 class PastWhyNotTest {
     private static final Instant BEGIN = Instant.parse("2026-01-05T02:50:00Z");
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4");
@@ -160,7 +161,6 @@ class PastWhyNotTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    @Slow
     void answerForAnInstantIsWhatTheLiveMonitorSaidThen(long seed) throws IOException {
         List<Said> live = play(seed, true);
 
@@ -173,7 +173,6 @@ class PastWhyNotTest {
     /** No run-up from the file before helps here, so the state at the beginning has to be whole. */
     @ParameterizedTest
     @MethodSource("seeds")
-    @Slow
     void oneFileIsEnoughForItsInstants(long seed) throws IOException {
         List<Said> live = play(-seed, false);
 

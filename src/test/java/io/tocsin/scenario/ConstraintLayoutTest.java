@@ -2,6 +2,7 @@ package io.tocsin.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.rules.RuleInputs;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * The property that comments, line breaks and the order of independent constraints change no result. Layouts are generated from
  * seeds, and {@code -Dtocsin.layouts=20} compiles and plays more of them.
  */
+@Slow
 class ConstraintLayoutTest {
     private static final int ROUNDS = Integer.getInteger("tocsin.layouts", 1);
 

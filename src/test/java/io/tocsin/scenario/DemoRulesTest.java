@@ -2,6 +2,7 @@ package io.tocsin.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.cli.run.demo.DemoStory;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The demo under the shipped rules, one step a second. */
+@Slow
 class DemoRulesTest {
     private static final Map<String, Topology> DECLARED = Map.of("demo", new Topology("demo", DemoStory.nodes(), 3));
     private static final Duration SECOND = Duration.ofSeconds(1);

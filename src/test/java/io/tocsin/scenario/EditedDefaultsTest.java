@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An edit of a default rule fails only the default scenarios that are about it. All but the slow case compile only a few files. */
+@Slow
 class EditedDefaultsTest {
     private static final Path RULES = Path.of("rules");
     private static final String FEW = "(routing/\\w+|escalation/ladder_\\w+|threshold/memory)\\..*";
@@ -117,7 +118,6 @@ class EditedDefaultsTest {
     }
 
     @Test
-    @Slow
     void otherLimitsAndDurationsFailOnlyTheScenariosBesideThem() throws Exception {
         edit(MEMORY + ".drl", "limit(85)", "limit(90)");
         edit(LADDER + ".drl", "minutes(5)", "minutes(3)");

@@ -4,7 +4,7 @@ import static io.tocsin.scenario.GeneratedSeries.IDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.DebianPackage;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.scenario.GeneratedSeries.Target;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>{@code -Dtocsin.seeds=20} runs more seeds.
  */
-@Slow
+@Release
 class PromtoolComparisonTest {
     private static final Path COOKBOOK = Path.of("docs/cookbook/windows");
     private static final String HTTP = "http_requests_total";

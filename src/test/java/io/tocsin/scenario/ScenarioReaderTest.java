@@ -3,6 +3,7 @@ package io.tocsin.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.parse.RuleProblem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -122,6 +123,7 @@ class ScenarioReaderTest {
 
     /** Damage of any kind is reported as problems, never as an exception of the parser. */
     @Test
+    @Slow
     void damagedFileIsReadOrRejected() throws IOException {
         String whole = Files.readString(Path.of("rules/threshold/memory.scenario.yaml"));
         Random random = new Random(7);

@@ -3,6 +3,7 @@ package io.tocsin.silence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tocsin.Slow;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
@@ -149,6 +150,7 @@ class SilenceIndexTest {
     }
 
     @Test
+    @Slow
     void indexThatIsChangedStepByStepAnswersAsTheListOfSilencesDoes() {
         Random random = new Random(1);
         Silences silences = new Silences(List.of());

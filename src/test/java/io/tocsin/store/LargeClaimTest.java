@@ -6,7 +6,7 @@ import static io.tocsin.store.SampleTransactions.life;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Claims a cluster with so many open alerts that reading them takes seconds; the heartbeat must go on meanwhile. */
-@Slow
+@Release
 class LargeClaimTest {
     private static final int ALERTS = Integer.getInteger("tocsin.claimed.alerts", 30_000);
     private static final int BATCH = 5_000;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
@@ -237,7 +237,7 @@ class StoredReportsTest {
     }
 
     @Test
-    @Slow
+    @Release
     void fiftyThousandAlertsAreCompleteAndOneMoreIsCutShort() throws SQLException {
         Life life = SampleTransactions.withRules(ended("n0", T0), "memory is high");
         write(life.with(life.alert().labelled(Map.of("team", "db", "env", "prod"), List.of())));

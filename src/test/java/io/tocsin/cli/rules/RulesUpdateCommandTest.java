@@ -3,6 +3,7 @@ package io.tocsin.cli.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Releases;
+import io.tocsin.Slow;
 import io.tocsin.cli.CliFixture;
 import io.tocsin.cli.CliFixture.Result;
 import io.tocsin.cli.run.check.RuleCheck;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code rules update} on the files of real releases. Most cases keep only a few rules, which compile quickly. */
+@Slow
 class RulesUpdateCommandTest {
     private final CliFixture cli = new CliFixture();
 

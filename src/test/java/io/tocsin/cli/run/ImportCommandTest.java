@@ -2,6 +2,7 @@ package io.tocsin.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.cli.CliFixture;
 import io.tocsin.cli.rules.test.TestRun;
 import io.tocsin.cli.run.check.RuleCheck;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code import}, without the real amtool. In the cases, {@code ¶} ends a line. */
+@Slow
 class ImportCommandTest {
     static final Path SHOP = Path.of("src/test/resources/io/tocsin/cli/alertmanager/shop.yml");
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.cli.CliFixture.Result;
 import io.tocsin.fake.IssuedCertificate;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code add} and {@code remove} for hosts and pages. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
+@Slow
 class AddHostsTest {
     private final int webPort = FreePorts.free();
     private final String shop = "http://shop:" + webPort;
@@ -228,7 +230,6 @@ class AddHostsTest {
 
     /** No host answers or refuses before all have been asked, so the hosts are not searched one after the other. */
     @Test
-    @Slow
     void thirtyHostsAreAskedAtOnceWhileOthersDropPacketsOrAnswerEndlessly() throws IOException {
         CountDownLatch asked = new CountDownLatch(30);
         Closeable dark = site.dropPackets("dark");
@@ -258,7 +259,7 @@ class AddHostsTest {
     }
 
     @Test
-    @Slow
+    @Release
     void hostThatDropsPacketsIsGivenUpAfterTheDefaultTimeout() throws IOException {
         site.dropPackets("dark");
         assertThat(out(site.run("add dark"))).contains("not added: no complete response within 4s");
@@ -373,7 +374,6 @@ class AddHostsTest {
     }
 
     @Test
-    @Slow
     void runningTocsinTakesAHostUpAndNoticesAProgramThatIsStartedLater() throws IOException {
         AtomicReference<String> units =
                 new AtomicReference<>(active("redis.service").replace("} 1", "} 0"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.fake.ForwardProxy;
@@ -225,6 +226,7 @@ class NetworkProbeTest {
     }
 
     @Test
+    @Slow
     void expressionThatBacktracksOrRecursesTooMuchStillGetsItsResult() throws Exception {
         assertThat(http("/letters", 0, "(.*a){20}b|ready", LONG_TIMEOUT).result())
                 .isEqualTo(CheckResult.PASS);
@@ -245,6 +247,7 @@ class NetworkProbeTest {
     }
 
     @Test
+    @Slow
     void searchThatCannotBeBoundedFailsTheCheckAndSaysWhy() throws Exception {
         ProbeResult answer = http("/letters", 0, "(.*a){20}(?=b)", LONG_TIMEOUT);
 

@@ -2,6 +2,7 @@ package io.tocsin.evaluate.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kie.api.runtime.KieSession;
 
 /** An edit compiles only the files that it concerns, and gives the rules that a whole compilation gives. */
+@Slow
 class IncrementalCompilationTest {
     private static final int FILES = 10;
     private static final String HEADER = "package rules;\n";
@@ -187,7 +189,7 @@ class IncrementalCompilationTest {
 
     /** {@code -Dtocsin.edits=1000 -Dtocsin.edits.seed=2} makes more and other edits. */
     @Test
-    @Slow
+    @Release
     void generatedEditsEqualAWholeCompilation(@TempDir Path cache) {
         Random random = new Random(Long.getLong("tocsin.edits.seed", 1));
         int edits = Integer.getInteger("tocsin.edits", 40);

@@ -3,6 +3,7 @@ package io.tocsin.evaluate.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
@@ -23,6 +24,7 @@ import org.kie.api.runtime.KieSession;
 
 /** Replaced rules are unloaded, with their classes and threads. */
 @Isolated
+@Slow
 class RuleSetDisposalTest {
     private static final int RELOADS = 3;
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");

@@ -2,6 +2,7 @@ package io.tocsin.evaluate.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The module that the build compiled is used for the shipped rules, and for no others. */
+@Slow
 class ShippedRuleModuleTest {
     private final Map<String, String> texts =
             new TreeMap<>(RuleFolder.read(Path.of("rules"), false).texts());

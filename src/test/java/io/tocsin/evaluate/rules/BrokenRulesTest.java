@@ -209,6 +209,7 @@ public class BrokenRulesTest {
 
     /** A word or sign of a shipped rule is left out or misspelt: if that is an error, it is reported in that rule. */
     @Test
+    @Slow
     void errorInAShippedRuleIsReportedInThatRule() throws Exception {
         Random random = new Random(20261123);
         for (int i = 0; i < 25; i++) {

@@ -2,6 +2,7 @@ package io.tocsin.evaluate.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleFiles;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Limit tables with a row for every node. */
+@Slow
 class LongTablesTest {
     private static final String HEADER = "metric,node,direction,limit,clear,hold,severity,runbook\n";
 
@@ -44,7 +46,7 @@ class LongTablesTest {
     }
 
     @Test
-    @Slow
+    @Release
     void rowOfItsNodeAppliesAmongTwentyThousand() throws Exception {
         String rows = table(19_000, i -> i % 2 == 0 ? "n" + i : "n" + i + "-*");
         String last = "depth,*,max,10,,1m,warning,none: x\n";

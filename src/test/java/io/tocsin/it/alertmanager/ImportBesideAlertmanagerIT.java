@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.tocsin.FreePorts;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.it.ChildProcess;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.it.LocalAppliance;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * of which alert. The system property {@code tocsin.alertmanager.files} names a folder with further files. For those, only a lost
  * alert fails; where Tocsin notifies more, as the import's notes say it may, that is printed.
  */
-@Slow
+@Release
 class ImportBesideAlertmanagerIT {
     private static final Path OWN = Path.of("src/test/resources/io/tocsin/it/alertmanager");
     private static final Pattern SUMMARY = Pattern.compile("played\\d++x");

@@ -5,6 +5,7 @@ import static io.tocsin.it.RecordingHooks.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.fake.FakeOpsgenie;
 import io.tocsin.it.LocalAppliance;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the receivers of an imported file get from a running appliance, beyond what is compared with Alertmanager. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Slow
 class ImportedReceiversTest {
     private static final String FILE = """
             route:
@@ -162,7 +164,7 @@ class ImportedReceiversTest {
     }
 
     @Test
-    @Slow
+    @Release
     void groupOfFiveThousandArrivesWholeInFewMessages() {
         JsonObject[] all = IntStream.range(0, 5000)
                 .mapToObj(i -> alert("alertname=Storm pod=p" + i))

@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.tocsin.DebianPackage;
 import io.tocsin.FreePorts;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.it.ChildProcess;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.HttpCaller;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * can move {@code startsAt} and {@code endsAt}. Alertmanager gets the right times, as it shows what is true. {@code
  * PostedAlertsTest} has the exact times.
  */
-@Slow
+@Release
 class PrometheusPairIT {
     private static final List<String> ALERTS = List.of("Both", "Disputed", "OnlyB", "EndsMeanwhile", "Late");
 

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.DebianPackage;
 import io.tocsin.FreePorts;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.it.ChildProcess;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.it.LocalAppliance;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Plays the same alerts to a real Alertmanager and to what the import makes of its file, and compares what their webhooks get. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Slow
+@Release
 class WebhooksBesideAlertmanagerIT {
     private static final List<String> SEVERITIES = List.of("critical", "page", "warning", "info", "none", "");
     private static final String FILE = """

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Appliance;
+import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakePagerDuty;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host whose clock is hours ahead when Tocsin starts, and is set right then. */
+@Slow
 class ClockStepTest {
     @Test
     void answersOfSlackAndPagerDutyCount(@TempDir Path folder) throws Exception {

@@ -3,6 +3,7 @@ package io.tocsin.it.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Notes and verdicts, by the command line and with accounts. */
+@Slow
 class NotesTest {
     @TempDir
     static Path home;

@@ -3,6 +3,7 @@ package io.tocsin.it.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.docs.CodeBlocks;
 import io.tocsin.it.EditedRules;
@@ -61,12 +62,14 @@ class ConsumeIT {
     }
 
     @Test
+    @Release
     void liteMemberWithoutClassesOfTocsinDoesTheSame() {
         applicationReportsReceivesAndAcknowledgesAndItsCrashAffectsNoMember("lite");
     }
 
     /** Hazelcast has given it partitions by the time it is killed. */
     @Test
+    @Release
     void killedDataMemberAffectsNoOther() {
         applicationReportsReceivesAndAcknowledgesAndItsCrashAffectsNoMember("data");
     }
@@ -112,6 +115,7 @@ class ConsumeIT {
 
     /** The application that joins after the restart has the Vert.x of the first release. */
     @Test
+    @Release
     void liteMemberExitsWithoutADataMemberAndAnOldApplicationJoinsTheRestartedOne() {
         try (ShopProcess shop = ShopProcess.plain(folder, tocsin.busPort(), "lite")) {
             awaitOutput(shop, "joined by way of");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
 import io.vertx.core.json.JsonArray;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The messages of ExESDB's monitoring guide under the shipped rules, with the values of the guide and with bad ones. What takes
  * minutes is played by {@code tocsin test}; {@link ForeignApplicationTest} has what comes out on the bus.
  */
+@Slow
 class ExesdbGuideTest {
     /** The type of a message, the values that differ from the guide's, and the alert that they raise. */
     private static final String CASES = """

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.hazelcast.config.Config;
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.docs.CodeBlocks;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * in a process of its own.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Slow
 class ForeignApplicationTest {
     @TempDir
     static Path folder;

@@ -3,7 +3,7 @@ package io.tocsin.it.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.bench.process.MemberGroup;
 import io.tocsin.client.MemberKey;
 import io.tocsin.it.EditedRules;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example application, built by Maven from the release files, stays joined while Tocsin or its own process fails. */
-@Slow
+@Release
 class JoinedApplicationIT {
     private static final String VERTX_4 = "4.5.14";
     private static final String MEMORY = "threshold/memory.drl";

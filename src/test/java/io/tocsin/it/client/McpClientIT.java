@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.InstalledProgram;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
 import io.tocsin.it.SampleMessages;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The official client of the Model Context Protocol asks a running appliance, in each revision that it serves. */
-@Slow
+@Release
 class McpClientIT {
     /** Has all that could break out of a path or a query. */
     private static final String CLUSTER = "eu/west 1+2%&?#";

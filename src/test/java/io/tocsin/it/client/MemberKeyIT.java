@@ -3,7 +3,7 @@ package io.tocsin.it.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.bench.process.MemberGroup;
 import io.tocsin.client.MemberKey;
 import io.tocsin.it.EditedRules;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members and the example application as processes with one key. {@code KeyedMembersTest} has the cheaper cases. */
-@Slow
+@Release
 class MemberKeyIT {
     /** So many clusters that each member is likely to own some. */
     private static final int CLUSTERS = 9;

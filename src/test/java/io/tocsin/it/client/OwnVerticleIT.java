@@ -3,6 +3,7 @@ package io.tocsin.it.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.docs.CodeBlocks;
 import io.tocsin.it.EditedRules;
@@ -83,6 +84,7 @@ class OwnVerticleIT {
     }
 
     @Test
+    @Release
     void exampleIsBuiltAsTheGuideSaysAndDeployedWhenTheFileIsSaved() throws Exception {
         assertThat(Files.readString(EXAMPLE).replaceAll("(?m)^ +", ""))
                 .contains(String.join("\n", CodeBlocks.lines(GUIDE, "java")).replaceAll("(?m)^ +", ""));
@@ -155,6 +157,7 @@ class OwnVerticleIT {
     }
 
     @Test
+    @Release
     void consumerSeesAllMembersAndLocalConsumersSeeEachChangeOnce() throws Exception {
         Path jar = new VerticleJar().writeTo(folder.resolve("good.jar"));
         PostgresSettings database = PostgresServer.database();

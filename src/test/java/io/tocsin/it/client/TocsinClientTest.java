@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.client.TocsinClient;
 import io.tocsin.docs.EventBusDocTest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application with the client, beside an appliance in the same process. {@code JoinedApplicationIT} has processes. */
+@Slow
 class TocsinClientTest {
     private static final String QUERY = "tocsin.query.alerts";
 
@@ -73,7 +75,7 @@ class TocsinClientTest {
     }
 
     @Test
-    @Slow
+    @Release
     void applicationStartsFirstAndCatchesUpOnTwentyThousandAlertsAfterARestart() {
         Queue<JsonObject> published = new ConcurrentLinkedQueue<>();
         // a member that stops may still publish that it is degraded

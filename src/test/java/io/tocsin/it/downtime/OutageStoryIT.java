@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.fake.ChatContract;
 import io.tocsin.fake.FakeChat;
 import io.tocsin.fake.FakeSlack;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The outages of an ordinary night, seen by Tocsin's scrapes and by a real Prometheus: each is one message to each receiver, and
  * one when it is over.
  */
-@Slow
+@Release
 class OutageStoryIT {
     @TempDir
     static Path folder;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.fake.ChatContract;
 import io.tocsin.fake.FakeChat;
 import io.tocsin.it.PackagedJar;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The night of {@link OutageStoryIT} with two teams and a test system. Each team gets one message for an outage and one for its
  * end, and nobody else gets any.
  */
-@Slow
+@Release
 class TeamOutageStoryIT {
     private static final List<String> MACHINES = List.of("web-1", "web-2", "test-1", "web-3", "db-1", "db-2");
 

@@ -3,7 +3,7 @@ package io.tocsin.it.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.it.ProcessAppliance;
 import io.tocsin.store.PostgresServer;
 import io.vertx.core.json.JsonArray;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An alert on the burn rate of an error budget, while its cluster moves between three members. The errors end before the first
  * kill, so an owner that had lost them would find a healthy service and resolve the alert.
  */
-@Slow
+@Release
 class BurnRateIT {
     private static final String RULE = """
             package rules;

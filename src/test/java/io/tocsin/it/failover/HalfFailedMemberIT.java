@@ -3,7 +3,7 @@ package io.tocsin.it.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.fake.ForwardProxy;
 import io.tocsin.it.ProcessAppliance;
 import io.tocsin.it.SampleMessages;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three members that keep running while one after the other loses a part of its network. Each reaches PagerDuty and the servers
  * through a proxy of its own. The times, and work that returns, are tested in {@code WorkSharingTest}.
  */
-@Slow
+@Release
 class HalfFailedMemberIT {
     private static final int SERVERS = 30;
 

@@ -3,7 +3,7 @@ package io.tocsin.it.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.it.EditedRules;
@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * everything that it needs from the others, no alert is lost, and nothing of the former members remains in the others.
  * {@code -Dtocsin.churn=50} sets the number of joins.
  */
-@Slow
+@Release
 class MemberChurnIT {
     private static final int JOINS = Integer.getInteger("tocsin.churn", 3);
     /** Joins before the first measurement, until everything that is created on first use exists. */

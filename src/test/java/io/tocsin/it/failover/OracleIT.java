@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Appliance;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakePagerDuty;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * have the same result.
  * {@code -Dtocsin.oracle.rounds=N} sets the steps of each node, {@code -Dtocsin.oracle.seed=S} repeats a run.
  */
-@Slow
+@Release
 class OracleIT {
     private static final int STEPS = Integer.getInteger("tocsin.oracle.rounds", 4);
     private static final long SEED = Long.getLong("tocsin.oracle.seed", System.nanoTime());

@@ -3,6 +3,7 @@ package io.tocsin.it.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.cli.rules.template.RuleKind;
 import io.tocsin.fake.FakePagerDuty;
@@ -144,6 +145,7 @@ class ThreeMembersIT {
 
     /** One death, so that the members start again only once. */
     @Test
+    @Release
     void killedOwnerIsReplacedWithinSecondsWithSilenceRecoveryActionAndFlapping() throws Exception {
         // the severity changes again and again, so that it is one alert with one incident
         await().until(() -> changeSeverity("flaps", () -> flapping("flaps") != null));
@@ -339,6 +341,7 @@ class ThreeMembersIT {
     }
 
     @Test
+    @Release
     void killedSendersRepeatOnlyOpenRequestsAndAllMembersCanRestartInAnotherOrder() {
         new KilledSenders(scenario).openSendsAreRepeatedAndPendingOnesSentOnce();
     }

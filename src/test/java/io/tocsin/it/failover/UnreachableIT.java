@@ -1,6 +1,6 @@
 package io.tocsin.it.failover;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.it.ProcessAppliance;
 import io.tocsin.store.PostgresServer;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three members, none of which ends: one freezes or is cut off from the others, or their database stops, and later they
  * continue together. All cases share the members, as starting them costs most.
  */
-@Slow
+@Release
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UnreachableIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Page;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.SampleMessages;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A user copies a row from the page of an alert, saves it, and finds it in the web UI. */
-@Slow
+@Release
 class ExceptionPagesIT {
     @TempDir
     Path home;

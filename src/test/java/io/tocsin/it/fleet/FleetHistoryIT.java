@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.fake.FakeCall;
 import io.tocsin.it.web.Browser;
 import io.vertx.core.json.JsonObject;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Monday's questions about a weekend of thirty servers, answered by the API, the command line, the web UI and the weekly message. */
-@Slow
+@Release
 class FleetHistoryIT {
     private static final List<String> PEOPLE = List.of("ann", "bob", "cem", "dora");
     private static Fleet fleet;

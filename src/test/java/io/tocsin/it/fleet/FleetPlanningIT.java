@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.fake.FakeChat;
 import io.tocsin.fake.FakeTwilio;
 import io.tocsin.it.web.Browser;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** People plan with the web UI and the keyboard alone; then the time comes, and the fakes tell who was notified. */
 @Execution(ExecutionMode.SAME_THREAD)
-@Slow
+@Release
 class FleetPlanningIT {
     private static final int MOST_TABS = 80;
 

@@ -4,7 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.it.PackagedJar;
 import io.tocsin.it.web.Browser;
 import java.nio.file.Path;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three outages are three problems wherever people read of them, also under a silence. */
-@Slow
+@Release
 class FleetSilencedIT {
     @TempDir
     Path folder;

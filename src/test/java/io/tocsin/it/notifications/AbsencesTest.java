@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.cli.CliFixture;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.LoadedConfig;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole appliance in Vienna on Tuesday, 24 March 2026, at 12:00. Ann is on call until Monday, and summer time begins on Sunday. */
+@Slow
 class AbsencesTest {
     private static final String ANN = "+436601111111";
     private static final String BOB = "+436602222222";

@@ -3,6 +3,7 @@ package io.tocsin.it.notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.fake.FakeCall;
 import io.tocsin.fake.FakeTwilio;
@@ -114,6 +115,7 @@ class CallsIT {
     }
 
     @Test
+    @Release
     void stormMakesOneCallAPerson() {
         for (int from = 0; from < STORM; from += 1000) {
             JsonArray batch = new JsonArray(IntStream.range(from, from + 1000)

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakePagerDuty;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole appliance on a set clock, whose alerts people respond to at PagerDuty. */
+@Slow
 class PagerDutyAnswersTest {
     private static final int ALERTS = 60;
     private static final String RULES = """

@@ -2,7 +2,7 @@ package io.tocsin.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.PackagedJar;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands keep compiled rules in the cache of their user, and work without one. */
-@Slow
+@Release
 class CommandCacheIT {
     @TempDir
     Path home;

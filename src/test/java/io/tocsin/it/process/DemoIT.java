@@ -3,7 +3,7 @@ package io.tocsin.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.it.ChildProcess;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./tocsin demo} against a running appliance whose rules have a hold of one second. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Slow
+@Release
 class DemoIT {
     @TempDir
     static Path folder;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.docker.Dockerfile;
 import io.tocsin.it.PackagedJar;
 import io.tocsin.it.TestClassPath;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * JRE, as the image's user if the test runs as root, and with only the data folder writable.
  */
 @EnabledOnOs(OS.LINUX)
-@Slow
+@Release
 class DockerLayoutIT {
     private static final String HOME = "/opt/tocsin";
     private static final String DATA = "/var/lib/tocsin";

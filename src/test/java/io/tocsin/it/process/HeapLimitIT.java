@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.LauncherFlags;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.bench.load.WriteRequests;
 import io.tocsin.bench.load.WriteRequests.Sample;
 import io.tocsin.it.HttpCaller;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A sender of ever new series, by remote write: an appliance takes those for which its heap has room and refuses the others
  * quickly, while the existing ones go on. With {@code -Dtocsin.figures=true} it prints what that costs.
  */
-@Slow
+@Release
 class HeapLimitIT {
     private static final int SAMPLES = 2000;
     private static final int REFUSALS = 20;

@@ -2,6 +2,7 @@ package io.tocsin.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.it.PackagedJar;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which garbage collector {@code ./tocsin run} chooses. The real Java gets its options, and prints the collector. */
+@Slow
 class LauncherCollectorTest {
     private static final int COMPLETE_JAR = 6_000_000;
 

@@ -2,6 +2,7 @@ package io.tocsin.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Start and end of a process. A failed start prints one clear error, exits with 2 and leaves nothing behind. */
+@Slow
 class StartIT {
     @TempDir
     Path folder;

@@ -3,6 +3,7 @@ package io.tocsin.it.reload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.FakePagerDuty;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A running appliance whose configuration is edited. */
+@Slow
 class ConfigReloadTest extends ConfigReloadFixture {
     @BeforeEach
     void runBesideOtherClasses() {

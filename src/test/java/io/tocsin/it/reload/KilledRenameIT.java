@@ -3,7 +3,7 @@ package io.tocsin.it.reload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakePagerDuty.State;
 import io.tocsin.fake.Fault;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code kill -9} during a reload that renames a PagerDuty receiver in the configuration and in a routing table. Each incident is
  * opened once, stays open as long as its alerts, and ends with them.
  */
-@Slow
+@Release
 class KilledRenameIT {
     /** When the process is killed. Each moment has a rename and alerts of its own. */
     private enum Moment {

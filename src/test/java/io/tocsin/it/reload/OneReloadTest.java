@@ -3,6 +3,7 @@ package io.tocsin.it.reload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A running appliance with a critical alert, whose receiver is renamed in the routing table and in the configuration. */
+@Slow
 class OneReloadTest {
     @TempDir
     Path folder;

@@ -3,7 +3,7 @@ package io.tocsin.it.reload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.config.share.FolderOrigin;
 import io.tocsin.config.share.RuleTree;
 import io.tocsin.fake.FakePagerDuty;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rules are deployed to processes on PostgreSQL, and members are replaced. An incident that is open throughout must not notice. */
-@Slow
+@Release
 class RuleDeploysIT {
     private static final String TABLE = "orders.csv";
     private static final String ADDED = "refunds.csv";

@@ -2,7 +2,7 @@ package io.tocsin.it.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.PackagedJar;
 import io.vertx.core.json.JsonObject;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A week in which a nightly backup causes five false pages about the memory, and one overload is real. */
-@Slow
+@Release
 class FalsePagesWeekTest {
     private static final Instant MONDAY = Instant.parse("2026-03-02T02:00:00Z");
 

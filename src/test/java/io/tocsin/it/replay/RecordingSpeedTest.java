@@ -2,7 +2,7 @@ package io.tocsin.it.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code -Dtocsin.figures=true} it has the size that docs/development/measurements.md names, and prints the figures.
  */
 @Isolated
-@Slow
+@Release
 class RecordingSpeedTest {
     private static final boolean FIGURES = Boolean.getBoolean("tocsin.figures");
     private static final Path RULES = PackagedJar.PROJECT.resolve("rules");

@@ -3,6 +3,7 @@ package io.tocsin.it.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakeTwilio;
 import io.tocsin.it.LocalAppliance;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replays the recording of a real appliance, and compares what the replay delivers with what the fake services have received. */
+@Slow
 class ReplayedDeliveriesTest {
     private static final String RULES = """
             package rules;

@@ -2,6 +2,7 @@ package io.tocsin.it.sources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.IssuedCertificate;
 import io.tocsin.fake.TlsServer;
 import io.tocsin.it.EditedRules;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shipped limits, without their holds, on the certificate of a probed site, through its expiry and renewals. */
+@Slow
 class CertificateAlertsTest {
     private static final String DAYS = "certificate_days_left_low";
     private static final String SHARE = "certificate_lifetime_left_percent_low";

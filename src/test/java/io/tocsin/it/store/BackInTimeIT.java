@@ -3,7 +3,7 @@ package io.tocsin.it.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.bench.process.MemberGroup;
 import io.tocsin.it.PagedNodes;
 import io.tocsin.it.ProcessAppliance;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two members meet an old state: a promoted replica that has lagged, or the readings that they once kept for each other. */
-@Slow
+@Release
 class BackInTimeIT {
     private static final String GONE_BACK = "the database has gone back";
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An appliance whose store is locked by another program while nodes fail and recover. */
+@Slow
 class OutageTest {
     private static final String EAST = "east";
 
@@ -179,7 +180,6 @@ class OutageTest {
     }
 
     @Test
-    @Slow
     void telemetryIsRefusedWhileTheWriteBufferIsFull() throws Exception {
         start("threshold/component");
         http.telemetry(SampleMessages.component("n0", "disk", "unhealthy").put("cluster", EAST));

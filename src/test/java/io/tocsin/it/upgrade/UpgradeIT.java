@@ -4,6 +4,7 @@ import static io.tocsin.it.upgrade.ReleasedJson.assertContains;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Release;
 import io.tocsin.Releases;
 import io.tocsin.Slow;
 import io.tocsin.fake.FakePagerDuty;
@@ -55,6 +56,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Release
     void alertsContinueAndNoNotificationIsRepeated() throws IOException {
         Vertx vertx = Vertx.vertx();
         FakeSlack slack = FakeSlack.start(vertx);
@@ -133,6 +135,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Release
     void recordingsAreReplayedWithTheSameResult() {
         PackagedJar.Result replay = run("replay", "--rules", "rules", "-o", "json", "data/recordings");
         assertThat(replay.code()).as(replay.err()).isZero();
@@ -146,6 +149,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Release
     void rulesAndScenariosPass() {
         PackagedJar.Result check = run("check", "--config", "tocsin.yaml", "--rules", "rules");
         assertThat(check.code()).as(check.all()).isZero();
@@ -156,6 +160,7 @@ class UpgradeIT {
     /** Together the files have every key. */
     @ParameterizedTest
     @ValueSource(strings = {"one", "two", "three"})
+    @Release
     void configurationMeansTheSame(String name) throws IOException {
         keepOnlyRules("routing");
         Path config = folder.resolve("config");

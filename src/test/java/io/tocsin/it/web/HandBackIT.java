@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Page;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.fake.ChatContract;
 import io.tocsin.fake.FakeChat;
 import io.tocsin.fake.FakePagerDuty;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two teams lose a switch that belongs to neither. Their people respond, and change their minds, in every place that allows it. */
-@Slow
+@Release
 class HandBackIT {
     private static final String PUBLIC = "https://tocsin.example.org";
 

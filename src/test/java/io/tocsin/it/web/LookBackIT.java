@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Page;
-import io.tocsin.Slow;
+import io.tocsin.Release;
 import io.tocsin.fake.FakeSmtp;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code why-not --at} on a running appliance, by the API, the command line and the web UI. */
-@Slow
+@Release
 class LookBackIT {
     private static final String WHY_NOT = "/api/v1/rules/memory%20is%20above/why-not?node=n1";
 

@@ -3,6 +3,7 @@ package io.tocsin.monitor.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.RuleTexts;
@@ -10,6 +11,7 @@ import io.tocsin.monitor.SampleTelemetry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class LaneMetersTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.Slow;
 import io.tocsin.cli.CapturedTerminal;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.rules.replay.Replay;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A monitor is recorded to several files, then replayed from all of them and from all but the first. */
+@Slow
 class LaneRecorderTest {
     private static final Instant BEGIN = Instant.parse("2026-01-05T03:00:00Z");
     private static final Set<String> RECEIVERS = Set.of("log");

@@ -2,6 +2,7 @@ package io.tocsin.monitor.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
  * {@code mvn -B test -Dtest=ReloadPauseTest -Dtocsin.figures=true} measures with 500 rules, 10 thousand series and as many
  * open alerts, and prints the result.
  */
+@Slow
 class ReloadPauseTest {
     private static final boolean FIGURES = Boolean.getBoolean("tocsin.figures");
     private static final int RULES = FIGURES ? 500 : 20;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.Garbage;
+import io.tocsin.Slow;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.LocalCodec;
 import io.tocsin.bus.TelemetryBatch;
@@ -58,6 +59,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lane whose store is slow or fails. */
+@Slow
 class SlowStoreTest {
     private static final String NODE_IS_SILENT = """
             rule "node is silent"

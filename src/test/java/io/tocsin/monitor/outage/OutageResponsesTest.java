@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An acknowledgement, a silence or a resolution of an outage covers only what its author could know. */
+@Slow
 class OutageResponsesTest {
     private static final String FIRED = "fired nodes_down";
     private static final String NO_ROWS = "labels,receivers,escalate\nenv=stage,web-chat,never\n";
@@ -498,7 +499,6 @@ class OutageResponsesTest {
         assertThat(site.messages("ann-phone")).containsExactly("fired node_failure s021");
     }
 
-    @Slow
     @Test
     void threeHundredOfEachTeamAreOnePageEach() throws Exception {
         open(TEAMS, 1300, SCRAPED, number -> number <= 300 ? "team=web" : "team=db");

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What people get when servers die together, under the shipped rules. */
+@Slow
 class OutagesTest {
     private static final String FIRED = "fired nodes_down";
     private static final String RESOLVED = "resolved nodes_down";
@@ -69,7 +70,6 @@ class OutagesTest {
         assertThat(site.problems()).isEmpty();
     }
 
-    @Slow
     @ParameterizedTest
     @EnumSource
     void threeHundredOfAThousandAreOneProblem(Watched watched) {
@@ -87,7 +87,6 @@ class OutagesTest {
         }
     }
 
-    @Slow
     @ParameterizedTest
     @EnumSource
     void soAreTheyIfTheyFillTenRacks(Watched watched) {
@@ -198,7 +197,6 @@ class OutagesTest {
         assertThat(site.messages("slack")).hasSize(9).allMatch(one -> one.startsWith("fired node_failure"));
     }
 
-    @Slow
     @Test
     void updateOfTheRulesPagesNobodyAgainAndAReloadContinuesAnOutage() throws Exception {
         site.add(1, 40, SCRAPED, any -> "");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.evaluate.ExceptionLookup;
 import io.tocsin.evaluate.RandomFacts;
@@ -59,6 +60,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Explains every shipped rule for a node without data, a healthy node and a node for which it matches. */
+@Slow
 class WhyNotAnswerTest {
     private static final RuleSet RULES = load();
     private static final ScenarioFacts SCENARIOS = new ScenarioFacts(RULES);
@@ -88,7 +90,6 @@ class WhyNotAnswerTest {
     /** A row is compiled for its first explanation, so all questions are asked in one test. */
     @ParameterizedTest
     @MethodSource("rows")
-    @Slow
     void rowIsExplainedToo(String row) {
         nodeWithoutDataIsExplained(row);
         healthyNodeIsExplained(row);
@@ -354,7 +355,7 @@ class WhyNotAnswerTest {
 
     @ParameterizedTest
     @MethodSource("rulesInFiles")
-    @Slow
+    @Release
     void answerIsBoundedForManyFacts(String rule) {
         assertThat(ask(rule, "n1", MANY_FACTS, List.of("n1")).encode()).hasSizeLessThan(64 * 1024);
     }

@@ -56,6 +56,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Thousands of alerts at once, from the store to Slack. */
 @ExtendWith(VertxExtension.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class StormTest {
     private static final Pattern DIGEST = Pattern.compile("^([\\d,]+) alerts[, ]");
 
@@ -301,7 +302,6 @@ class StormTest {
     }
 
     @Test
-    @Slow
     void onlyMessagesInProgressAtAKillAreRepeated() {
         slack.play(Fault.slowBody()); // accepted without a response
         happens(ChangeKind.FIRED, Severity.WARNING, 0, 6000);

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code check} says about the default routes, and about critical alerts that reach nobody. */
+@Slow
 class CriticalAlertCheckTest {
     private static final String CHAT = "receivers: {chat: {type: slack, url: 'https://chat.example.org/x'}}\n";
     private static final String SLACK = "receivers: {slack: {url: 'https://chat.example.org/x'}}\n";
@@ -73,7 +74,6 @@ class CriticalAlertCheckTest {
     }
 
     @Test
-    @Slow
     void editedRouteStillNamesItsMissingReceiver() throws IOException {
         Path route = project.resolve("rules/routing/pagerduty.drl");
         Files.writeString(route, Files.readString(route).replace("\"30s\"", "\"1m\""));
@@ -97,7 +97,6 @@ class CriticalAlertCheckTest {
     }
 
     @Test
-    @Slow
     void editedEscalationStillNamesWhoIsMissing() throws IOException {
         Path ladder = project.resolve("rules/escalation/ladder_warning.drl");
         Files.writeString(ladder, Files.readString(ladder).replace("minutes(15)", "minutes(20)"));
