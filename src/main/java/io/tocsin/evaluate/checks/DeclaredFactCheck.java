@@ -9,11 +9,14 @@ import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.parse.RuleProblem;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks how the rules of all files conclude and match declared facts. */
 public final class DeclaredFactCheck {
+    private static final String UNMATCHED = "no rule matches the fact ";
 
     private final FactGraph graph;
     private final DeclaredTypes declared;
@@ -29,6 +32,7 @@ public final class DeclaredFactCheck {
     public static List<RuleProblem> problems(List<RuleOutline> rules, FactGraph graph, DeclaredTypes declared) {
         DeclaredFactCheck check = new DeclaredFactCheck(graph, declared);
         declared.names().forEach(check::checkConcluded);
+        declared.names().forEach(fact -> check.checkMatched(fact, rules));
         rules.forEach(check::checkCircle);
         rules.forEach(check::checkDrafts);
         check.problems.addAll(AlertCircleCheck.problems(rules));
@@ -46,6 +50,32 @@ public final class DeclaredFactCheck {
                             "no rule concludes " + fact + ", so there never is such a fact",
                             "write or enable a rule with insertLogical(new " + fact + "(…));")
                     .asWarning());
+        }
+    }
+
+    /** Whether a problem is the warning that a rule concludes a fact in vain. */
+    public static boolean isAboutUnmatchedFact(RuleProblem problem) {
+        return problem.what().startsWith(UNMATCHED);
+    }
+
+    /** Warns once in each file that concludes the fact. */
+    private void checkMatched(String fact, List<RuleOutline> rules) {
+        if (rules.stream()
+                .anyMatch(rule -> rule.matchedFacts().contains(fact) && !RuleAttributes.isDisabled(rule.info()))) {
+            return;
+        }
+        Set<String> files = new HashSet<>();
+        for (RuleOutline rule : rules) {
+            if (rule.concludedFacts().contains(fact)
+                    && !RuleAttributes.isDisabled(rule.info())
+                    && files.add(rule.text().file())) {
+                problems.add(rule.problem(
+                                rule.section().start(),
+                                UNMATCHED + fact + ", so concluding it has no effect",
+                                "write or enable a rule with " + fact
+                                        + "(…) among its conditions; for a fact of the defaults, run \"tocsin rules update\"")
+                        .asWarning());
+            }
         }
     }
 

@@ -78,10 +78,21 @@ class DeclarationsTest {
 
     @Test
     void ruleOfAFactNeedsNeitherRunbookNorScenario() {
-        RuleFiles files = files(HOT + CONCLUDE);
+        RuleFiles files = files(HOT + CONCLUDE, RAISE);
 
-        assertThat(files.reviewProblems()).isEmpty();
+        assertThat(files.reviewProblems()).noneMatch(problem -> problem.file().equals("site/0.drl"));
         assertThat(files.functionFiles()).containsExactly("site/0.drl");
+    }
+
+    @Test
+    void factThatNoEnabledRuleMatchesIsNamedWhereItIsConcluded() {
+        for (String other : new String[] {"", RAISE.replace(" when", " enabled false when")}) {
+            assertThat(files(HOT + other, CONCLUDE).reviewProblems())
+                    .filteredOn(problem -> problem.file().equals("site/1.drl"))
+                    .singleElement()
+                    .asString()
+                    .contains("warning", "no rule matches the fact Hot");
+        }
     }
 
     @Test
