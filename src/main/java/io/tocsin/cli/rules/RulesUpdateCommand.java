@@ -6,11 +6,13 @@ import io.tocsin.cli.command.RemoteCommand;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.rules.update.DefaultFiles;
 import io.tocsin.cli.rules.update.Installation;
+import io.tocsin.cli.rules.update.KeptFileCheck;
 import io.tocsin.cli.rules.update.UpdateCheck;
 import io.tocsin.cli.rules.update.UpdatePlan;
 import io.tocsin.cli.rules.update.UpdateTrial;
 import io.tocsin.cli.rules.update.UpdateWriter;
 import io.tocsin.cli.run.check.ReferenceCheck;
+import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Settings;
 import io.tocsin.config.share.RuleTree;
@@ -24,8 +26,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,7 +49,8 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  ./tocsin rules update --dry-run",
             "  ./tocsin rules update",
-            "  ./tocsin rules update --take rules/threshold/disk.drl"
+            "  ./tocsin rules update --take rules/threshold/disk.drl",
+            "  ./tocsin rules update --base rules/nginx/nginx.csv=9ca00f9b"
         })
 final class RulesUpdateCommand extends RemoteCommand {
     @Option(names = "--dry-run", description = "Only show what would change.")
@@ -56,6 +62,12 @@ final class RulesUpdateCommand extends RemoteCommand {
             description =
                     "Take the default of this file and its scenario, although you have edited or deleted it; repeatable.")
     private List<Path> take = new ArrayList<>();
+
+    @Option(
+            names = "--base",
+            paramLabel = "FILE=RELEASE",
+            description = "Say which release this file comes from, if the update cannot tell; repeatable.")
+    private List<String> bases = new ArrayList<>();
 
     @Option(
             names = "--copies",
@@ -98,10 +110,11 @@ final class RulesUpdateCommand extends RemoteCommand {
     }
 
     private int update() throws Exception {
-        UpdatePlan plan = UpdatePlan.of(site, defaults, taken());
+        UpdatePlan plan = plan();
+        plan.ignoredRecords().forEach(why -> reply.warn(why + "; it is ignored, and the update writes it anew"));
         Optional<Path> interrupted = UpdateWriter.interrupted(site);
         if (plan.changes().isEmpty() && interrupted.isEmpty()) {
-            return report(plan).upToDate();
+            return upToDate(plan);
         }
         // a half-updated folder differs from the shared rules by itself, and was compared when its update began
         RuleTree shared = interrupted.isPresent() ? null : sharedRules();
@@ -109,11 +122,11 @@ final class RulesUpdateCommand extends RemoteCommand {
         reply.note("checking the rules with " + Text.counted(plan.changes().size(), "updated file") + " ...");
         try (UpdateCheck check = new UpdateCheck(site, defaults, former, this::errors)) {
             UpdateCheck.Result checked = check.of(plan);
-            UpdateReport report = report(checked.plan());
             if (checked.plan().changes().isEmpty() && interrupted.isEmpty()) {
-                return report.upToDate();
+                return upToDate(checked.plan());
             }
             UpdateTrial trial = checked.trial();
+            UpdateReport report = report(checked.plan(), trial.rules(), trial.mappings());
             List<String> behind = behind(shared, trial);
             if (!behind.isEmpty()) {
                 return report.behind(behind);
@@ -134,26 +147,75 @@ final class RulesUpdateCommand extends RemoteCommand {
         }
     }
 
-    private UpdateReport report(UpdatePlan plan) {
+    private UpdatePlan plan() throws IOException {
+        return UpdatePlan.of(site, defaults, taken(), namedBases());
+    }
+
+    /** The bases are recorded even so, because they are easiest to tell before git or apt replaces the unedited files. */
+    private int upToDate(UpdatePlan plan) {
+        try {
+            if (!dryRun) {
+                UpdateWriter.record(site, plan);
+            }
+        } catch (IOException fault) {
+            reply.warn("which release your files come from was not recorded: " + FileErrors.text(fault));
+        }
+        return report(plan, site.rules(), loaded.settings().sources().exporters())
+                .upToDate();
+    }
+
+    /** @param rules the folder as the plan leaves it, with the mappings that are then in force */
+    private UpdateReport report(UpdatePlan plan, Path rules, ExporterSettings mappings) {
+        boolean allAsShipped =
+                plan.entries().stream().allMatch(one -> one.outcome().changes() && one.merge() == null);
+        List<RuleProblem> idle = allAsShipped ? List.of() : new KeptFileCheck(defaults).idleRules(rules, mappings);
         return new UpdateReport(
-                reply, site, plan, loaded.settings().telemetry().record().folder());
+                reply,
+                site,
+                defaults,
+                plan,
+                loaded.settings().telemetry().record().folder(),
+                idle);
     }
 
     /** The names of the files of {@code --take}, and of the rules or scenarios that belong to them. */
     private List<String> taken() {
-        List<String> names = site.names(defaults);
         List<String> pairs = take.stream()
-                .map(file -> names.stream()
-                        .filter(name -> absolute(site.path(name)).equals(absolute(file)))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                Exit.failure("--take " + file + ": is not a default file; expected a path such as "
-                                        + site.path("rules/threshold/disk.drl"))))
-                .map(ScenarioFile::beside)
+                .map(file -> ScenarioFile.beside(nameOf("--take", file)))
                 .toList();
-        return names.stream()
+        return site.names(defaults).stream()
                 .filter(name -> pairs.contains(ScenarioFile.beside(name)))
                 .toList();
+    }
+
+    /** By the name of each file of {@code --base}, its version in that release. */
+    private Map<String, String> namedBases() {
+        Map<String, String> versions = new HashMap<>();
+        for (String given : bases) {
+            int sign = given.lastIndexOf('=');
+            if (sign < 0) {
+                throw Exit.failure("--base " + given + ": expected FILE=RELEASE, such as "
+                        + site.path("rules/nginx/nginx.csv") + "=9ca00f9b");
+            }
+            String name = nameOf("--base", Path.of(given.substring(0, sign)));
+            String version = defaults.versionIn(name, given.substring(sign + 1));
+            if (version == null) {
+                throw Exit.failure("--base " + given + ": is no release that has this file; expected one of "
+                        + defaults.releases().stream()
+                                .filter(release -> defaults.versionIn(name, release) != null)
+                                .collect(Collectors.joining(", ")));
+            }
+            versions.put(name, version);
+        }
+        return versions;
+    }
+
+    private String nameOf(String option, Path file) {
+        return site.names(defaults).stream()
+                .filter(name -> absolute(site.path(name)).equals(absolute(file)))
+                .findFirst()
+                .orElseThrow(() -> Exit.failure(option + " " + file
+                        + ": is not a default file; expected a path such as " + site.path("rules/threshold/disk.drl")));
     }
 
     /** Null if there are none, or no member is to be asked. */
@@ -195,7 +257,7 @@ final class RulesUpdateCommand extends RemoteCommand {
     }
 
     private void requireUnchanged(UpdatePlan plan) throws IOException {
-        if (!plan.equals(UpdatePlan.of(site, defaults, taken()))) {
+        if (!plan.equals(plan())) {
             throw Exit.negative(
                     "nothing was changed, as a default file was saved during the check; run the update again");
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.cli.command.Reply;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
+import io.tocsin.cli.rules.update.DefaultFiles;
 import io.tocsin.cli.rules.update.Installation;
 import io.tocsin.cli.rules.update.UpdatePlan;
 import io.tocsin.cli.rules.update.UpdatePlan.Entry;
@@ -16,24 +17,34 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Prints the files of {@code rules update}, and then how it has ended. There is a method for each end, which returns the exit code.
+ * Prints the files of {@code rules update}, then how it has ended, and last what the user has to do. There is a method for each end, which
+ * returns the exit code.
  *
  * @param recordings the folder of the user's recordings
+ * @param idleRules the rules that do nothing after the update, because a file that they need stays behind
  */
-record UpdateReport(Reply reply, Installation site, UpdatePlan plan, Path recordings) {
-    /** More deleted files are only counted, so that they do not bury the changes. */
-    private static final int DELETED_SHOWN = 10;
+record UpdateReport(
+        Reply reply,
+        Installation site,
+        DefaultFiles defaults,
+        UpdatePlan plan,
+        Path recordings,
+        List<RuleProblem> idleRules) {
+    /** More unedited or deleted files of one outcome are only counted, so that they do not bury the edited ones. */
+    private static final int FILES_SHOWN = 10;
 
     /** One deleted route can fail hundreds of cases, so the rest is only counted. */
     private static final int FAILED_SHOWN = 5;
 
     int upToDate() {
-        String rest = plan.entries().isEmpty() ? "" : "apart from the files above";
-        return print(document("unchanged", List.of()), () -> reply.done("the defaults are up to date", rest));
+        String rest = plan.kept().isEmpty() ? "" : "apart from the files below";
+        return print(
+                document("unchanged", List.of()), false, null, () -> reply.done("the defaults are up to date", rest));
     }
 
     int updated(List<RuleProblem> failedCases, Path copies) {
-        return print(document("updated", lines(failedCases)).put("copies", copies.toString()), () -> {
+        ObjectNode document = document("updated", lines(failedCases)).put("copies", copies.toString());
+        return print(document, false, copies.resolve("differences"), () -> {
             reply.done(
                     "updated " + Text.counted(plan.changes().size(), "file"),
                     "(the former ones are in " + copies + ")");
@@ -42,7 +53,7 @@ record UpdateReport(Reply reply, Installation site, UpdatePlan plan, Path record
     }
 
     int dryRun(List<RuleProblem> failedCases, Path updated, Path former) {
-        return print(document("dry_run", lines(failedCases)).put("new_rules", updated.toString()), () -> {
+        return print(document("dry_run", lines(failedCases)).put("new_rules", updated.toString()), true, null, () -> {
             printFailed(failedCases);
             reply.line("Nothing was changed. Without --dry-run, this updates "
                     + Text.counted(plan.changes().size(), "file") + ".");
@@ -80,19 +91,33 @@ record UpdateReport(Reply reply, Installation site, UpdatePlan plan, Path record
     }
 
     private int refused(String why, List<String> problems, String... advice) {
-        reply.print(document("refused", problems).put("error", why), List.of(), this::printFiles);
+        reply.print(document("refused", problems).put("error", why), List.of(), () -> {
+            printFiles(false);
+            printKept(null);
+        });
         reply.warn("Nothing was changed, as " + why + ":");
         problems.forEach(problem -> reply.warn("  " + problem));
         List.of(advice).forEach(reply::warn);
         return Exit.NEGATIVE;
     }
 
-    private int print(ObjectNode document, Runnable end) {
+    /** @param differences the folder for those of the kept files; null for a temporary one */
+    private int print(ObjectNode document, boolean allChanges, Path differences, Runnable end) {
         reply.print(document, plan.changes().stream().map(this::path).toList(), () -> {
-            printFiles();
+            printFiles(allChanges);
             end.run();
+            printKept(differences);
         });
         return 0;
+    }
+
+    private void printKept(Path differences) {
+        if (!idleRules.isEmpty()) {
+            reply.line("");
+            reply.line("These rules depend on a default file that you do not have in its present version:");
+            idleRules.forEach(rule -> reply.line("  " + site.rules() + "/" + rule));
+        }
+        new KeptFilesText(reply, site, defaults, plan, differences).print();
     }
 
     private void printFailed(List<RuleProblem> cases) {
@@ -107,82 +132,51 @@ record UpdateReport(Reply reply, Installation site, UpdatePlan plan, Path record
         }
     }
 
-    private void printFiles() {
+    /** Leaves out the kept files, which come last. */
+    private void printFiles(boolean allChanges) {
+        List<Entry> kept = plan.kept();
         for (Outcome outcome : Outcome.values()) {
-            List<Entry> files = plan.with(outcome);
-            if (outcome == Outcome.DELETED && files.size() > DELETED_SHOWN) {
-                reply.line("leave out  " + files.size()
-                        + " files that count as deleted; -o json lists them, and \"tocsin init\" writes them");
-                continue;
-            }
-            for (Entry file : files) {
-                reply.line(line(file));
-                printEdits(file);
-            }
-        }
-        if (plan.changes().size() < plan.entries().size()) {
-            reply.line("To get the default of a file that is kept or left out, add --take FILE.");
-        }
-    }
-
-    private void printEdits(Entry file) {
-        if (file.merge() == null) {
-            printDifference(difference(file));
-        } else if (file.merge().objection() == null) {
-            printDifference(siteEdit(file));
-        } else {
-            reply.line("  Not merged, as " + file.merge().objection() + ".");
-            reply.line("  Your edit:");
-            printDifference(siteEdit(file));
-            if (!ourEdit(file).isEmpty()) {
-                reply.line("  Ours:");
-                printDifference(ourEdit(file));
+            List<Entry> files = plan.with(outcome).stream()
+                    .filter(file -> outcome != Outcome.PAIRED && !kept.contains(file))
+                    .toList();
+            boolean edited = outcome == Outcome.MERGED || outcome == Outcome.EDITED;
+            if (edited || files.size() <= FILES_SHOWN || allChanges && outcome.changes()) {
+                files.forEach(file -> reply.line(verb(outcome) + path(file) + remark(outcome)));
+            } else {
+                reply.line(verb(outcome) + files.size() + " files"
+                        + (outcome == Outcome.DELETED
+                                ? " that count as deleted; -o json lists them, and \"tocsin init\" writes them"
+                                : ""));
             }
         }
     }
 
-    private void printDifference(List<String> unified) {
-        unified.stream().skip(2).forEach(line -> reply.styled("    " + RulesDiffCommand.coloured(reply.ansi(), line)));
-    }
-
-    private String line(Entry file) {
-        String path = path(file);
-        return switch (file.outcome()) {
-            case REPLACED -> "replace    " + path;
-            case MERGED -> "merge      " + path + ", keeping your edit";
-            case ADDED -> "add        " + path;
-            case REMOVED -> "remove     " + path + ", which is no longer a default";
-            case EDITED ->
-                "keep       " + path + ", which you have edited"
-                        + (file.shipped() == null
-                                ? " and which is no longer a default"
-                                : file.merge() == null ? " (- new default, + yours)" : "");
-            case PAIRED ->
-                (file.present() == null ? "leave out  " : "keep       ") + path
-                        + ", as a rule and its scenario go together";
-            case DELETED -> "leave out  " + path + ", which counts as deleted";
+    private static String verb(Outcome outcome) {
+        return switch (outcome) {
+            case REPLACED -> "replace    ";
+            case MERGED -> "merge      ";
+            case ADDED -> "add        ";
+            case REMOVED -> "remove     ";
+            case EDITED, PAIRED -> "keep       ";
+            case DELETED -> "leave out  ";
         };
     }
 
-    private static List<String> difference(Entry file) {
-        return file.outcome() == Outcome.EDITED
-                ? RulesDiffCommand.lines("shipped/" + file.name(), file.name(), file.shipped(), file.present())
-                : List.of();
-    }
-
-    private static List<String> siteEdit(Entry file) {
-        return RulesDiffCommand.lines(
-                "base/" + file.name(), file.name(), file.merge().base(), file.present());
-    }
-
-    private static List<String> ourEdit(Entry file) {
-        return RulesDiffCommand.lines(
-                "base/" + file.name(), "shipped/" + file.name(), file.merge().base(), file.shipped());
+    private static String remark(Outcome outcome) {
+        return switch (outcome) {
+            case MERGED -> ", keeping your edit";
+            case REMOVED -> ", which is no longer a default";
+            case EDITED -> ", which has your edit and all our changes";
+            case DELETED -> ", which counts as deleted; --take brings it back";
+            case REPLACED, ADDED, PAIRED -> "";
+        };
     }
 
     private ObjectNode document(String result, List<String> problems) {
         ObjectNode document = Json.object().put("result", result);
         problems.forEach(document.putArray("problems")::add);
+        ArrayNode warnings = document.putArray("warnings");
+        idleRules.forEach(rule -> warnings.add(site.rules() + "/" + rule));
         ArrayNode files = document.putArray("files");
         for (Entry one : plan.entries()) {
             // scripts know a file that is written anew as replaced
@@ -193,11 +187,15 @@ record UpdateReport(Reply reply, Installation site, UpdatePlan plan, Path record
                             "outcome",
                             (merged ? Outcome.REPLACED : one.outcome()).name().toLowerCase(Locale.ROOT))
                     .put("merged", merged);
-            difference(one).forEach(file.putArray("diff")::add);
+            List<String> difference = one.outcome() == Outcome.EDITED ? KeptFilesText.fromDefault(one) : List.of();
+            difference.forEach(file.putArray("diff")::add);
             if (one.merge() != null) {
                 file.put("not_merged_because", one.merge().objection());
-                siteEdit(one).forEach(file.putArray("your_edit")::add);
-                ourEdit(one).forEach(file.putArray("our_edit")::add);
+                KeptFilesText.siteEdit(one).forEach(file.putArray("your_edit")::add);
+                KeptFilesText.ourEdit(one).forEach(file.putArray("our_edit")::add);
+                one.merge().doubts().forEach(file.putArray("in_doubt")::add);
+                ArrayNode bases = file.putArray("bases");
+                plan.basesOf(one).forEach(base -> bases.add(defaults.releaseName(one.name(), base)));
             }
         }
         return document;

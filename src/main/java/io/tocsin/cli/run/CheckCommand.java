@@ -12,6 +12,7 @@ import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.rules.update.DefaultFiles;
 import io.tocsin.cli.rules.update.Installation;
+import io.tocsin.cli.rules.update.KeptFileCheck;
 import io.tocsin.cli.rules.update.UpdatePlan;
 import io.tocsin.cli.run.check.CriticalAlertCheck;
 import io.tocsin.cli.run.check.NodeCheck;
@@ -22,6 +23,7 @@ import io.tocsin.config.ConfigPlace;
 import io.tocsin.config.ConfigProblem;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.LoadedConfig;
+import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.tables.ExternalReference;
 import io.tocsin.model.FileText;
@@ -105,7 +107,8 @@ public final class CheckCommand extends Subcommand {
         Path path = given != null ? given : run.rulesPath();
         boolean alone = file && place != null && path.equals(place) && !RulesFolder.named(place);
         Path rules = project != null && given == null ? project.resolve(path) : path;
-        run.rules(rules, alone);
+        DefaultFiles defaults = DefaultFiles.shipped();
+        run.rules(rules, alone, new KeptFileCheck(defaults));
         if (!file || ownConfig) {
             run.criticalAlert(rules);
         }
@@ -114,17 +117,15 @@ public final class CheckCommand extends Subcommand {
         }
         reply.print(() -> document(run), () -> print(run));
         if (!file && Files.isDirectory(rules)) {
-            noteNewerDefaults(new Installation(rules, config.file(project)));
+            noteNewerDefaults(new Installation(rules, config.file(project)), defaults);
         }
         return run.errors() == 0 ? 0 : Exit.NEGATIVE;
     }
 
     /** This is a remark and no warning, as it is fine to stay with the former defaults. */
-    private void noteNewerDefaults(Installation site) {
+    private void noteNewerDefaults(Installation site, DefaultFiles defaults) {
         try {
-            int files = UpdatePlan.of(site, DefaultFiles.shipped(), List.of())
-                    .changes()
-                    .size();
+            int files = UpdatePlan.of(site, defaults).changes().size();
             if (files > 0) {
                 reply.note("newer defaults are available for " + Text.counted(files, "file")
                         + "; \"tocsin rules update --dry-run\" lists them");
@@ -351,7 +352,7 @@ public final class CheckCommand extends Subcommand {
          *
          * @param alone whether to skip subfolders
          */
-        void rules(Path folder, boolean alone) throws Exception {
+        void rules(Path folder, boolean alone, KeptFileCheck keptFiles) throws Exception {
             if (!Files.isDirectory(folder)) {
                 found.add(new RuleProblem(
                         folder.toString(),
@@ -365,6 +366,10 @@ public final class CheckCommand extends Subcommand {
             checked = rules.check(folder, alone);
             List<RuleProblem> all = new ArrayList<>(checked.problems());
             all.addAll(new ReferenceCheck(checked.references(), loaded, configFile).found(folder));
+            all.addAll(keptFiles.warnings(
+                    RuleFolder.read(folder, alone).texts(),
+                    checked.references(),
+                    loaded == null ? null : loaded.settings().sources().exporters()));
             if (loaded != null) {
                 all.addAll(NodeCheck.found(checked.references(), loaded.settings()));
             }

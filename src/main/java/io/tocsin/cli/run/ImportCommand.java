@@ -7,6 +7,7 @@ import io.tocsin.cli.command.Subcommand;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.Table;
+import io.tocsin.cli.rules.update.BaseRecorder;
 import io.tocsin.cli.run.importer.AlertmanagerImport;
 import io.tocsin.cli.run.importer.ImportResult;
 import io.tocsin.cli.run.importer.InvalidSourceException;
@@ -118,6 +119,7 @@ public final class ImportCommand extends Subcommand {
             Files.createDirectories(target.getParent());
             Files.write(target, one.getValue());
         }
+        BaseRecorder.record(folder);
         Files.writeString(folder.resolve(".gitignore"), "/" + AlertmanagerImport.SECRETS + "/\n/data/\n");
         Path secrets = Files.createDirectory(folder.resolve(AlertmanagerImport.SECRETS), mode("rwx------"));
         for (Map.Entry<String, String> secret : result.secrets().entrySet()) {

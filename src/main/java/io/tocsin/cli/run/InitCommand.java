@@ -5,6 +5,7 @@ import io.tocsin.cli.command.Subcommand;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.Table;
+import io.tocsin.cli.rules.update.BaseRecorder;
 import io.tocsin.model.Text;
 import io.tocsin.platform.files.FileErrors;
 import io.tocsin.platform.settings.ShippedFiles;
@@ -35,6 +36,8 @@ public final class InitCommand extends Subcommand {
         List<String> written = new ArrayList<>();
         List<String> kept = new ArrayList<>();
         String at = "";
+        // the files that are there show their release best before newer ones stand among them
+        boolean recorded = recordBases();
         try {
             for (Map.Entry<String, byte[]> file : ShippedFiles.read("").entrySet()) {
                 Path target = folder.resolve(file.getKey());
@@ -49,8 +52,22 @@ public final class InitCommand extends Subcommand {
         } catch (IOException fault) {
             throw Exit.failure((at.isEmpty() ? "" : at + " cannot be written: ") + FileErrors.reason(fault));
         }
+        if (recorded) {
+            recordBases();
+        }
         reply.print(() -> document(written, kept), () -> print(written, kept));
         return 0;
+    }
+
+    /** Returns whether it has succeeded. The files are of use without the record, so a failure is only reported. */
+    private boolean recordBases() {
+        try {
+            BaseRecorder.record(folder);
+            return true;
+        } catch (IOException fault) {
+            reply.warn("which release your files come from was not recorded: " + FileErrors.text(fault));
+            return false;
+        }
     }
 
     /** Writes a file whole or not at all, as a part of one would count as an edited file next time. */

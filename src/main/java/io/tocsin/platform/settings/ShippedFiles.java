@@ -67,7 +67,10 @@ public final class ShippedFiles {
         Map<String, byte[]> files = new TreeMap<>();
         List<Path> found;
         try (Stream<Path> all = Files.walk(root.resolve(below))) {
-            found = all.filter(Files::isRegularFile).toList();
+            // a build from a folder in use finds hidden files there, such as the record of "rules update"
+            found = all.filter(Files::isRegularFile)
+                    .filter(file -> !file.getFileName().toString().startsWith("."))
+                    .toList();
         }
         for (Path file : found) {
             files.put(root.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));

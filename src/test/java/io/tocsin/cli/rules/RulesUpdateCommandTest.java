@@ -117,13 +117,18 @@ class RulesUpdateCommandTest {
     }
 
     @Test
-    void editedRuleIsListedWithItsDifferenceUntilTheDefaultIsTaken() throws Exception {
+    void conflictingRuleIsListedLastWithItsDifferencesUntilTheDefaultIsTaken() throws Exception {
         installOldCpuRule();
         Path cpu = rules.resolve("threshold/cpu.drl");
-        Files.writeString(cpu, Files.readString(cpu).replace("usagePercent > 90", "usagePercent > 91"));
-        assertThat(refused(0, "rules", "update").out())
-                .contains(cpu + ", which you have edited")
-                .containsPattern("(?s)Your edit:.*\\+ [^\n]*usagePercent > 91.*Ours:.*limit\\(");
+        Files.writeString(cpu, Files.readString(cpu).replace("2m", "10m"));
+        String out = refused(0, "rules", "update").out();
+        assertThat(out)
+                .contains("1 file stays without our changes", cpu + ", as ", "together with it: ", "cpu.scenario.yaml")
+                .endsWith("./tocsin rules update --take " + cpu + "\n");
+        Path ownEdit = Path.of(out.replaceFirst("(?s).*Your edit: +(\\S+).*", "$1"));
+        assertThat(ownEdit).content().containsPattern("\\+ [^\n]*10m");
+        assertThat(ownEdit.resolveSibling("cpu.drl.ours.diff")).content().contains("limit(");
+        TemporaryFolders.delete(ownEdit.getParent().getParent().getParent());
         assertThat(refused(2, "rules", "update", "--take", "cpu").err()).contains("is not a default file");
 
         assertThat(run("rules", "update", "--take", cpu.toString()).out())
@@ -141,9 +146,37 @@ class RulesUpdateCommandTest {
         Files.writeString(cpu, "// reviewed\n" + Files.readString(cpu));
         copy(Path.of("rules"), "routing/slack", "absence/node_silent");
 
-        assertThat(run("rules", "update").out()).contains("merge      " + cpu, "+// reviewed", "updated 2 files");
+        assertThat(run("rules", "update").out()).contains("merge      " + cpu, "updated 2 files");
         assertThat(cpu).hasContent("// reviewed\n" + Files.readString(Path.of("rules/threshold/cpu.drl")));
         assertThat(run("rules", "update").out()).contains("up to date");
+    }
+
+    @Test
+    void rowInDoubtIsNamedWithTheCommandThatSettlesIt() throws Exception {
+        copy(Path.of("rules"), "trend/disk_full", "routing/log");
+        Path nginx = Files.createDirectories(rules.resolve("nginx")).resolve("nginx.csv");
+        String withoutRow = Files.readString(Releases.rules("bcbc7798").resolve("nginx/nginx.csv"));
+        Files.writeString(nginx, withoutRow);
+        Files.copy(Path.of("rules/nginx/nginx.scenario.yaml"), nginx.resolveSibling("nginx.scenario.yaml"));
+
+        assertThat(refused(0, "rules", "update").out())
+                .contains("In doubt:\n    the row nginx_restarting (warning)\n")
+                .contains("--base " + nginx + "=9ca00f9b", "--base " + nginx + "=bcbc7798");
+        assertThat(refused(2, "rules", "update", "--base", nginx + "=2a1ed35").err())
+                .contains("expected one of", "9ca00f9b");
+        assertThat(refused(2, "rules", "update", "--base", "9ca00f9b").err()).contains("expected FILE=RELEASE");
+
+        assertThat(run("rules", "update", "--base", nginx + "=9ca00f9").code()).isZero();
+        assertThat(run("rules", "update").out()).contains("up to date").doesNotContain("In doubt");
+        assertThat(nginx).content().doesNotContain("nginx_restarting");
+    }
+
+    @Test
+    void afterInitADeletedRowIsNeverInDoubt() throws Exception {
+        cli.run("init", project.toString());
+        Path nginx = rules.resolve("nginx/nginx.csv");
+        Files.writeString(nginx, Files.readString(nginx).replaceFirst("\n#.*\nnginx_restarting,.*\n", ""));
+        assertThat(refused(0, "rules", "update").out()).contains(nginx + ", which has your edit and all our changes");
     }
 
     @Test

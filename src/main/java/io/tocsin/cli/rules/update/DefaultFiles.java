@@ -7,12 +7,13 @@ import io.tocsin.platform.settings.ShippedFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The default files of this build, and those of earlier releases. Releases are numbered from 1 in their order, and this
@@ -22,10 +23,14 @@ public final class DefaultFiles {
     /** Stands for the release of a text that none has shipped. */
     static final int NO_RELEASE = 0;
 
+    /** What the user calls this build when naming a base. */
+    private static final String THIS_BUILD = "current";
+
+    private final List<String> releases = new ArrayList<>();
     private final Map<String, String> texts;
     private final Function<String, List<String>> releasedTexts;
 
-    /** By name and hash, the first release that had this version. */
+    /** By name and hash, the first release that had this version; the oldest version first. */
     private final Map<String, Map<String, Integer>> versions = new TreeMap<>();
 
     /**
@@ -35,7 +40,6 @@ public final class DefaultFiles {
     DefaultFiles(List<String> released, Function<String, List<String>> releasedTexts, Map<String, String> texts) {
         this.releasedTexts = releasedTexts;
         this.texts = texts;
-        List<String> releases = new ArrayList<>();
         for (String line : released) {
             String[] words = line.split(" ", 3);
             if (!releases.contains(words[0])) {
@@ -43,7 +47,8 @@ public final class DefaultFiles {
             }
             add(words[2], words[1], releases.size());
         }
-        texts.forEach((name, text) -> add(name, hash(text), releases.size() + 1));
+        releases.add(THIS_BUILD);
+        texts.forEach((name, text) -> add(name, hash(text), releases.size()));
     }
 
     /**
@@ -60,7 +65,7 @@ public final class DefaultFiles {
     }
 
     private void add(String name, String hash, int release) {
-        versions.computeIfAbsent(name, any -> new HashMap<>()).putIfAbsent(hash, release);
+        versions.computeIfAbsent(name, any -> new LinkedHashMap<>()).putIfAbsent(hash, release);
     }
 
     /** Line ends and a byte order mark are no edit, as git and editors change them unasked. */
@@ -82,9 +87,50 @@ public final class DefaultFiles {
         return texts.get(name);
     }
 
-    /** The texts that earlier releases had for a file, the oldest first. Blocks. */
-    List<String> releasedTexts(String name) {
-        return releasedTexts.apply(name);
+    /** The text of one of the {@link #versions} of a file. Blocks. */
+    String text(String name, String version) {
+        return Stream.concat(Stream.ofNullable(text(name)), releasedTexts.apply(name).stream())
+                .filter(text -> hash(text).equals(version))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The hashes of the texts that a file has had, the oldest first. */
+    List<String> versions(String name) {
+        return List.copyOf(versions.get(name).keySet());
+    }
+
+    /** The version of a file in a release, or its last one if it was removed before; null if the file is newer than the release. */
+    String versionIn(String name, int release) {
+        if (release == releases.size() && text(name) != null) {
+            return hash(text(name));
+        }
+        return versions(name).stream()
+                .filter(version -> releaseOf(name, version) <= release)
+                .reduce((older, newer) -> newer)
+                .orElse(null);
+    }
+
+    /** The names of the releases in their order, such as {@code 9ca00f9b}; the last stands for this build. */
+    public List<String> releases() {
+        return List.copyOf(releases);
+    }
+
+    /**
+     * The version of a file in one of the {@link #releases}; null if it had no such file, or is no release.
+     *
+     * @param release its name, or the seven characters of it that {@code --version} prints
+     */
+    public String versionIn(String name, String release) {
+        List<String> shortNames = releases.stream()
+                .map(one -> one.replaceFirst("^(.{7}).+", "$1"))
+                .toList();
+        return versionIn(name, Math.max(releases.indexOf(release), shortNames.indexOf(release)) + 1);
+    }
+
+    /** The name of the first release that had a version of a file. */
+    public String releaseName(String name, String version) {
+        return releases.get(releaseOf(name, version) - 1);
     }
 
     /** The first release that had a file of this name. */
@@ -92,8 +138,8 @@ public final class DefaultFiles {
         return Collections.min(versions.get(name).values());
     }
 
-    /** The first release that had a file with this text, or {@link #NO_RELEASE}. */
-    int releaseOf(String name, String text) {
-        return versions.get(name).getOrDefault(hash(text), NO_RELEASE);
+    /** The first release that had a file with this {@link #hash}, or {@link #NO_RELEASE}. */
+    int releaseOf(String name, String hash) {
+        return versions.getOrDefault(name, Map.of()).getOrDefault(hash, NO_RELEASE);
     }
 }

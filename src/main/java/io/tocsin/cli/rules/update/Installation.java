@@ -35,6 +35,22 @@ public final class Installation {
         addIfPresent(Area.MAPPINGS, ExportersReader.folder(config));
     }
 
+    private Installation() {}
+
+    /** The folders below one that is laid out as {@code init} writes it, whatever its configuration says. */
+    static Installation below(Path home) {
+        Installation site = new Installation();
+        site.folders.put(Area.RULES, home.resolve(Area.RULES.prefix));
+        site.addIfPresent(Area.MAPPINGS, home.resolve(Area.MAPPINGS.prefix));
+        site.addIfPresent(Area.RUNBOOKS, home.resolve(Area.RUNBOOKS.prefix));
+        return site;
+    }
+
+    /** The areas that it has a folder for. */
+    Set<Area> areas() {
+        return folders.keySet();
+    }
+
     private void addIfPresent(Area area, Path folder) {
         if (Files.isDirectory(folder)) {
             folders.put(area, folder);

@@ -1,89 +1,65 @@
 package io.tocsin.cli.rules.update;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import io.tocsin.cli.rules.update.merge.Conflict;
+import io.tocsin.cli.rules.update.merge.FileMerge;
 import java.util.List;
-import java.util.Optional;
-import org.eclipse.jgit.diff.Edit;
-import org.eclipse.jgit.diff.HistogramDiff;
-import org.eclipse.jgit.diff.RawText;
-import org.eclipse.jgit.diff.RawTextComparator;
-import org.eclipse.jgit.merge.MergeAlgorithm;
-import org.eclipse.jgit.merge.MergeChunk;
-import org.eclipse.jgit.merge.MergeResult;
+import java.util.Set;
 
 /**
- * The three-way merge of an edited file with its new default, line by line as git does it. It never has a conflict marker.
+ * The three-way merge of an edited file with its new default.
  *
- * @param base the version of the default that is closest to the edited file
+ * @param base the version of the default that the file comes from; the newest of them if there may be several
  * @param text the new default with the edit; null if there is an objection
  * @param objection why the file stays as it is; null if it need not
+ * @param doubts the rules, rows or lines whose fate depends on a base that is not certain
  */
-public record Merge(String base, String text, String objection) {
-    /** A file counts as an edit of a version if it still has this share of its text. git finds renamed files by the same share. */
-    private static final double MIN_SHARE_KEPT = 0.5;
-
-    /** What a byte that is not UTF-8 was read as. Writing it would lose that byte. */
-    private static final char UNDECODED = '\ufffd';
-
+public record Merge(String base, String text, String objection, List<String> doubts) {
     /**
-     * Merges; empty if no version is close to the edited file.
+     * Merges. If the file may come from several versions, all of them have to give the same rules and rows.
      *
-     * @param released the earlier versions, the oldest first
+     * @param bases their texts, the oldest first; at least one
+     * @param shipped empty if the file is no longer a default
+     * @param moved the keys of the rules and rows that we have moved to other files
      */
-    static Optional<Merge> of(String edited, List<String> released, String shipped) {
-        List<String> versions = new ArrayList<>(released);
-        versions.add(shipped);
-        // In a tie the newer version wins, so that a line which the site has set back stays its edit.
-        String base = versions.stream()
-                .reduce((older, newer) -> distance(older, edited) < distance(newer, edited) ? older : newer)
-                .orElseThrow();
-        return shareKept(base, edited) < MIN_SHARE_KEPT ? Optional.empty() : Optional.of(onto(base, edited, shipped));
-    }
-
-    private static Merge onto(String base, String edited, String shipped) {
-        if (base.equals(shipped)) {
-            return new Merge(base, edited, null);
+    static Merge of(String name, List<String> bases, String edited, String shipped, Set<String> moved) {
+        FileMerge file = new FileMerge(name);
+        List<Merge> merges = bases.stream()
+                .map(base -> onto(file, base, edited, shipped, moved))
+                .toList();
+        Merge newest = merges.get(merges.size() - 1);
+        List<String> doubts = merges.stream()
+                .flatMap(other -> newest.differences(file, other).stream())
+                .distinct()
+                .toList();
+        if (!doubts.isEmpty()) {
+            return new Merge(newest.base, null, "it is not certain which release it comes from", doubts);
         }
-        if (edited.indexOf(UNDECODED) >= 0) {
-            return new Merge(base, null, "it is not UTF-8 text");
+        // with any other base, the comments that we have added since would count as deleted
+        return merges.stream()
+                .filter(one -> one.base.equals(edited))
+                .findFirst()
+                .orElse(newest);
+    }
+
+    private static Merge onto(FileMerge file, String base, String edited, String shipped, Set<String> moved) {
+        try {
+            return new Merge(base, file.merged(base, edited, shipped, moved), null, List.of());
+        } catch (Conflict conflict) {
+            return new Merge(base, null, conflict.getMessage(), List.of());
         }
-        MergeResult<RawText> result =
-                new MergeAlgorithm().merge(RawTextComparator.DEFAULT, lines(base), lines(edited), lines(shipped));
-        if (result.containsConflicts()) {
-            return new Merge(base, null, "your edit and ours change the same or neighbouring lines");
+    }
+
+    private List<String> differences(FileMerge file, Merge other) {
+        if (text == null && other.text == null) {
+            return List.of();
         }
-        StringBuilder text = new StringBuilder();
-        for (MergeChunk chunk : result) {
-            text.append(result.getSequences()
-                    .get(chunk.getSequenceIndex())
-                    .getString(chunk.getBegin(), chunk.getEnd(), false));
-        }
-        return new Merge(base, text.toString(), null);
+        return text == null || other.text == null
+                ? file.differences(other.base, base)
+                : file.differences(other.text, text);
     }
 
-    /** How many lines were removed or added. */
-    private static int distance(String version, String edited) {
-        return edits(version, edited).stream()
-                .mapToInt(edit -> edit.getLengthA() + edit.getLengthB())
-                .sum();
-    }
-
-    private static double shareKept(String version, String edited) {
-        RawText lines = lines(version);
-        double lost = edits(version, edited).stream()
-                .mapToInt(edit ->
-                        lines.getString(edit.getBeginA(), edit.getEndA(), false).length())
-                .sum();
-        return 1 - lost / version.length();
-    }
-
-    private static List<Edit> edits(String version, String edited) {
-        return new HistogramDiff().diff(RawTextComparator.DEFAULT, lines(version), lines(edited));
-    }
-
-    /** Some editors drop the last line end, which is no edit of that line. */
-    private static RawText lines(String text) {
-        return new RawText((text.endsWith("\n") ? text : text + "\n").getBytes(StandardCharsets.UTF_8));
+    /** The same with a reason why it is not written. */
+    Merge refused(String why) {
+        return new Merge(base, null, why, List.of());
     }
 }

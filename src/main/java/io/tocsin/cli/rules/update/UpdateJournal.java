@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * the folder meanwhile. Its first line is the folder of the copies, and each further one a change.
  *
  * @param copies the folder with the former files
- * @param changes for each file that is not merged, the hash of its former text and its name
+ * @param changes for each file that has no edit to merge, the hash of its former text and its name
  */
 record UpdateJournal(Path copies, List<String> changes) {
     static UpdateJournal of(UpdatePlan plan, Path copies) {
@@ -22,7 +22,11 @@ record UpdateJournal(Path copies, List<String> changes) {
                 copies.toAbsolutePath(),
                 plan.changes().stream()
                         // the next run takes the default of a file that is listed, but must merge this one again
-                        .filter(one -> one.outcome() != UpdatePlan.Outcome.MERGED)
+                        .filter(one -> one.outcome() != UpdatePlan.Outcome.MERGED || one.present() == null)
+                        // nor may it drop the edit of a rule that has not reached its new file yet
+                        .filter(one -> one.present() == null
+                                || plan.moves().stream()
+                                        .noneMatch(move -> move.from().equals(one.name())))
                         .map(one -> line(one.name(), one.present()))
                         .toList());
     }

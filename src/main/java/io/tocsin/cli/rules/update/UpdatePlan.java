@@ -4,21 +4,24 @@ import io.tocsin.scenario.ScenarioFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * What an update does with each default file that is not up to date. A rule and its scenario change together or not at all.
+ * What an update does with each default file that is not up to date. A rule and its scenario change together or not at all, and so do the
+ * two files of a {@link Move}.
  *
- * @param entries sorted by name, with a rule next to its scenario
+ * @param entries sorted by name
+ * @param moves what we have moved from one of these files to another
+ * @param found the bases of the files before the update
  */
-public record UpdatePlan(List<Entry> entries) {
+public record UpdatePlan(List<Entry> entries, List<Move> moves, BaseRecord found) {
     /** What becomes of a file. */
     public enum Outcome {
         /** It is as an earlier release shipped it, or the user has asked for the default. */
@@ -31,7 +34,7 @@ public record UpdatePlan(List<Entry> entries) {
         REMOVED,
         /** It stays, as it was edited, and the default has not changed since or cannot be merged. */
         EDITED,
-        /** It stays, as the rule or scenario that belongs to it was edited or deleted. */
+        /** It stays, as a file that it changes together with was edited or deleted. */
         PAIRED,
         /** It stays away, as the user has deleted it or has never taken any default. */
         DELETED;
@@ -48,7 +51,7 @@ public record UpdatePlan(List<Entry> entries) {
      * @param name such as {@code rules/threshold/cpu.drl}
      * @param present its text in the installation; null if it is missing
      * @param shipped its text in this build; null if there is none
-     * @param merge null unless it is an edit of a version of the default
+     * @param merge null unless it is an edit of a version of the default, or gets the edit of a rule that has moved there
      */
     public record Entry(String name, Outcome outcome, String present, String shipped, Merge merge) {
         /** What is written if the file changes; null if it is removed. */
@@ -62,8 +65,8 @@ public record UpdatePlan(List<Entry> entries) {
         }
 
         /** Whether it is the default of this build after the update, with or without an edit. */
-        private boolean becomesCurrent() {
-            return outcome.changes() || merge != null && merge.objection() == null;
+        boolean becomesCurrent() {
+            return outcome.changes() || outcome == Outcome.EDITED && merge != null && merge.objection() == null;
         }
 
         private Entry heldBack() {
@@ -73,7 +76,7 @@ public record UpdatePlan(List<Entry> entries) {
         private Entry kept(String objection) {
             return merge == null
                     ? heldBack()
-                    : new Entry(name, Outcome.EDITED, present, shipped, new Merge(merge.base(), null, objection));
+                    : new Entry(name, Outcome.EDITED, present, shipped, merge.refused(objection));
         }
     }
 
@@ -81,64 +84,109 @@ public record UpdatePlan(List<Entry> entries) {
      * Plans the update of an installation, or the rest of an interrupted one. Blocks.
      *
      * @param taken the names of files that get the default although they were edited or deleted
+     * @param named by the name of a file, the {@linkplain DefaultFiles#versionIn(String, String) version} that the user says it is from
      * @throws IOException if a file cannot be read
      */
-    public static UpdatePlan of(Installation site, DefaultFiles defaults, Collection<String> taken) throws IOException {
+    public static UpdatePlan of(
+            Installation site, DefaultFiles defaults, Collection<String> taken, Map<String, String> named)
+            throws IOException {
         List<String> names = site.names(defaults);
         Map<String, String> present = site.read(names);
+        Optional<UpdateJournal> journal = UpdateJournal.read(site);
         Set<String> wanted = new HashSet<>(taken);
         // the files that an interrupted update has written prove this release, so those still to add would look deleted
-        UpdateJournal.read(site).ifPresent(journal -> wanted.addAll(journal.open(present)));
-        return of(names, present, defaults, wanted);
+        journal.ifPresent(unfinished -> wanted.addAll(unfinished.open(present)));
+        BaseRecord record = BaseRecord.read(site);
+        Bases bases = new Bases(defaults, record, present, named, journal.isPresent());
+        return new UpdatePlanner(defaults, present, bases, wanted).plan(names, record);
     }
 
-    static UpdatePlan of(
-            Collection<String> names, Map<String, String> present, DefaultFiles defaults, Set<String> taken) {
-        Map<Area, Integer> proven = new EnumMap<>(Area.class);
-        present.forEach((name, text) -> proven.merge(Area.of(name), defaults.releaseOf(name, text), Math::max));
-        proven.values().removeIf(release -> release == DefaultFiles.NO_RELEASE);
-        Map<String, List<String>> pairs =
-                names.stream().collect(Collectors.groupingBy(ScenarioFile::beside, TreeMap::new, Collectors.toList()));
-        List<Entry> entries = new ArrayList<>();
-        for (List<String> pair : pairs.values()) {
-            int release = releaseOf(Area.of(pair.get(0)), proven);
-            List<Entry> outdated = pair.stream()
-                    .filter(name -> !Objects.equals(present.get(name), defaults.text(name)))
-                    .map(name -> alone(name, present.get(name), defaults, release, taken.contains(name)))
-                    .toList();
-            boolean together = outdated.stream().allMatch(Entry::becomesCurrent);
-            outdated.forEach(one -> entries.add(together ? one : one.heldBack()));
+    /** The same if the user has asked for nothing. */
+    public static UpdatePlan of(Installation site, DefaultFiles defaults) throws IOException {
+        return of(site, defaults, List.of(), Map.of());
+    }
+
+    /** The same plan, in which no file changes while one that it goes together with stays behind. */
+    UpdatePlan withoutLoneChanges() {
+        List<Entry> next = entries.stream()
+                .map(one -> one.outcome().changes() && !holdingBack(one).isEmpty() ? one.heldBack() : one)
+                .toList();
+        return next.equals(entries) ? this : new UpdatePlan(next, moves, found).withoutLoneChanges();
+    }
+
+    /** The files that a file goes together with, and that stay behind. */
+    private List<Entry> holdingBack(Entry file) {
+        String pair = file.pair();
+        return entries.stream()
+                .filter(other -> other != file && !other.becomesCurrent())
+                .filter(other -> other.pair().equals(pair) || moves.stream().anyMatch(move -> ties(move, file, other)))
+                .toList();
+    }
+
+    /** A file that the site has deleted does not keep its rules' new file away, which gets them deleted too. */
+    private static boolean ties(Move move, Entry file, Entry other) {
+        return move.from().equals(file.name()) && move.to().equals(other.name())
+                || move.to().equals(file.name()) && move.from().equals(other.name()) && other.present() != null;
+    }
+
+    /** The files about which the user has to decide: edited ones that lack our changes, and deleted ones that hold others back. */
+    public List<Entry> kept() {
+        Set<Entry> causes = with(Outcome.PAIRED).stream()
+                .flatMap(paired -> causesOf(paired).stream())
+                .collect(Collectors.toSet());
+        return entries.stream()
+                .filter(one -> one.outcome() == Outcome.EDITED && !one.becomesCurrent() || causes.contains(one))
+                .toList();
+    }
+
+    /** The files that would change but for one of the {@link #kept}. */
+    public List<Entry> heldBackBy(Entry kept) {
+        return with(Outcome.PAIRED).stream()
+                .filter(paired -> causesOf(paired).contains(kept))
+                .toList();
+    }
+
+    /** The edited or deleted files because of which a {@link Outcome#PAIRED} one stays, directly or through others. */
+    private List<Entry> causesOf(Entry paired) {
+        List<Entry> reached = new ArrayList<>(List.of(paired));
+        for (int at = 0; at < reached.size(); at++) {
+            if (reached.get(at).outcome() == Outcome.PAIRED) {
+                holdingBack(reached.get(at)).stream()
+                        .filter(other -> !reached.contains(other))
+                        .forEach(reached::add);
+            }
         }
-        return new UpdatePlan(List.copyOf(entries));
+        return reached.stream().filter(one -> one.outcome() != Outcome.PAIRED).toList();
     }
 
-    /** A folder that proves no release goes by the others, and first by the rules, so that new rules get their mappings. */
-    private static int releaseOf(Area area, Map<Area, Integer> proven) {
-        int newest = proven.values().stream().reduce(DefaultFiles.NO_RELEASE, Math::max);
-        return proven.getOrDefault(area, proven.getOrDefault(Area.RULES, newest));
+    /** The versions that a file may come from, the oldest first. */
+    public List<String> basesOf(Entry file) {
+        return found.of(file.name()).stream()
+                .limit(1)
+                .flatMap(line -> line.bases().stream())
+                .toList();
     }
 
-    /** What would become of a file if no other belonged to it. */
-    private static Entry alone(String name, String present, DefaultFiles defaults, int provenRelease, boolean taken) {
-        Outcome outcome;
-        if (present == null) {
-            boolean later = provenRelease != DefaultFiles.NO_RELEASE && defaults.firstRelease(name) > provenRelease;
-            outcome = taken || later ? Outcome.ADDED : Outcome.DELETED;
-        } else if (!taken && defaults.releaseOf(name, present) == DefaultFiles.NO_RELEASE) {
-            return edited(name, present, defaults);
-        } else {
-            outcome = defaults.text(name) == null ? Outcome.REMOVED : Outcome.REPLACED;
+    /** For each folder whose record of bases was ignored, a sentence that says why. */
+    public List<String> ignoredRecords() {
+        return found.problems();
+    }
+
+    /** The record after the update. The base of a file changes only if it now has all our changes. */
+    BaseRecord record() {
+        Map<String, List<BaseRecord.Line>> lines = new TreeMap<>(found.lines());
+        for (Entry one : entries) {
+            if (one.becomesCurrent() && one.shipped() != null) {
+                String text = one.outcome().changes() ? one.result() : one.present();
+                BaseRecord.Line after =
+                        new BaseRecord.Line(List.of(DefaultFiles.hash(one.shipped())), DefaultFiles.hash(text));
+                Stream<BaseRecord.Line> before = found.of(one.name()).stream()
+                        .filter(line -> !line.isAwaited() && !line.hash().equals(after.hash()))
+                        .limit(1);
+                lines.put(one.name(), Stream.concat(Stream.of(after), before).toList());
+            }
         }
-        return new Entry(name, outcome, present, defaults.text(name), null);
-    }
-
-    private static Entry edited(String name, String present, DefaultFiles defaults) {
-        String shipped = defaults.text(name);
-        Merge merge = shipped == null
-                ? null
-                : Merge.of(present, defaults.releasedTexts(name), shipped).orElse(null);
-        boolean changes = merge != null && merge.text() != null && !merge.text().equals(present);
-        return new Entry(name, changes ? Outcome.MERGED : Outcome.EDITED, present, shipped, merge);
+        return new BaseRecord(lines, List.of());
     }
 
     /** The {@linkplain Entry#pair pairs} in which an edit meets a change of ours, except runbooks, which can break nothing. */
@@ -154,9 +202,10 @@ public record UpdatePlan(List<Entry> entries) {
 
     /** The same plan, in which some of the {@link #mergedPairs} stay as they are, each for a reason. */
     UpdatePlan keeping(Map<String, String> objections) {
-        return new UpdatePlan(entries.stream()
+        List<Entry> kept = entries.stream()
                 .map(one -> objections.containsKey(one.pair()) ? one.kept(objections.get(one.pair())) : one)
-                .toList());
+                .toList();
+        return new UpdatePlan(kept, moves, found).withoutLoneChanges();
     }
 
     /** The files that are written or removed. */

@@ -1,5 +1,6 @@
 package io.tocsin.cli.rules.update;
 
+import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.Overrides;
@@ -28,6 +29,7 @@ public final class UpdateTrial implements AutoCloseable {
 
     private final Path folder;
     private boolean kept;
+    private ExporterSettings mappings;
 
     private UpdateTrial(Path folder) {
         this.folder = folder;
@@ -68,13 +70,21 @@ public final class UpdateTrial implements AutoCloseable {
         return rules();
     }
 
+    /** The updated mappings; null if the installation has no folder of them, or {@link #mappingErrors} has not loaded them. */
+    public ExporterSettings mappings() {
+        return mappings;
+    }
+
     /** The errors of the updated mappings, each in a line. */
     List<String> mappingErrors() throws IOException {
-        Path mappings = folder.resolve(Area.MAPPINGS.prefix);
+        Path exporters = folder.resolve(Area.MAPPINGS.prefix);
         try {
-            if (Files.isDirectory(mappings)) {
-                Path config = Files.writeString(mappings.resolveSibling("tocsin.yaml"), "");
-                ConfigLoader.load(config, Map.of(), Map.of(), new Overrides(rules(), folder.resolve("data")));
+            if (Files.isDirectory(exporters)) {
+                Path config = Files.writeString(exporters.resolveSibling("tocsin.yaml"), "");
+                mappings = ConfigLoader.load(config, Map.of(), Map.of(), new Overrides(rules(), folder.resolve("data")))
+                        .settings()
+                        .sources()
+                        .exporters();
             }
             return List.of();
         } catch (ConfigProblems invalid) {

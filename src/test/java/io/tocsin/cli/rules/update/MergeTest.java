@@ -70,7 +70,7 @@ class MergeTest {
     }
 
     private UpdatePlan plan(Installation site) throws IOException {
-        return UpdatePlan.of(site, defaults(), List.of());
+        return UpdatePlan.of(site, defaults());
     }
 
     private UpdatePlan checked() throws Exception {
@@ -110,23 +110,10 @@ class MergeTest {
     }
 
     @Test
-    void baseIsTheClosestVersionAndInATieTheNewer() {
-        List<String> versions = List.of(table("q", 10, 30), table("q", 10, 40));
-        String newest = table("q", 10, 99);
-        assertThat(Merge.of(table("q", 11, 30), versions, newest))
-                .map(Merge::base)
-                .contains(versions.get(0));
-        assertThat(Merge.of(table("q", 11, 40), versions, newest))
-                .map(Merge::base)
-                .contains(versions.get(1));
-        assertThat(Merge.of(table("q", 10, 77), versions, newest))
-                .map(Merge::text)
-                .contains(table("q", 10, 77));
-        assertThat(Merge.of(table("own", 10, 30), versions, newest)).isEmpty();
-        assertThat(Merge.of("", versions, newest)).isEmpty();
-        assertThat(Merge.of("# \ufffd\n" + versions.get(0), versions, newest))
-                .map(Merge::objection)
-                .contains("it is not UTF-8 text");
+    void ownOrEmptyFileWithTheNameOfADefaultIsNotMerged() throws IOException {
+        present.put(QUEUE, HEADER + "own,db1,min,1,2,5m,critical,none: ours\n");
+        present.put(POOL, "");
+        assertThat(plan(install("site")).kept()).hasSize(2).allMatch(one -> one.merge() == null);
     }
 
     @Test
@@ -139,10 +126,10 @@ class MergeTest {
         present.put(QUEUE, table("queue", 11, 99));
         assertThat(changed(plan(install("current")))).containsExactly(POOL, QUEUE_CASES);
 
-        present.put(QUEUE, released.get(QUEUE).replace("20", "21"));
+        present.put(QUEUE, table("queue", 10, 31));
         UpdatePlan conflicting = plan(install("conflicting"));
         assertThat(changed(conflicting)).containsExactly(POOL);
-        assertThat(objection(conflicting)).contains("neighbouring lines");
+        assertThat(objection(conflicting)).contains("the limit of the row queue_c");
     }
 
     @Test
@@ -169,11 +156,15 @@ class MergeTest {
         String mapping = "# the readings of Redis\n";
         String key = "foreground: [redis_latency_seconds]\n";
         released.put(name, mapping);
-        present.put(name, mapping + key);
+        present.put(name, mapping + key.replace("redis_", "own_"));
         shipped.put(name, key + mapping);
+        // an unedited file shows which release the folder is from
+        released.put("rules/README.md", "first");
+        present.put("rules/README.md", "first");
+        shipped.put("rules/README.md", "second");
 
         UpdatePlan plan = checked();
-        assertThat(changed(plan)).containsExactly(POOL, QUEUE);
+        assertThat(changed(plan)).containsExactly("rules/README.md", POOL, QUEUE);
         assertThat(objection(plan)).startsWith("the result would fail in " + name);
     }
 

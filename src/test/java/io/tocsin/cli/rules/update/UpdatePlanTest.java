@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,19 +28,17 @@ class UpdatePlanTest {
     private static final Map<String, String> SECOND = Map.of(CPU, "2", CPU_CASES, "1", DISK, "2", RUNBOOK, "1");
     private static final Map<String, String> PRESENT =
             Map.of(CPU, "3", CPU_CASES, "3", DISK, "2", RAID, "3", RUNBOOK, "3");
-    private static final DefaultFiles DEFAULTS = new DefaultFiles(
-            Stream.concat(lines("first", FIRST), lines("second", SECOND)).toList(), name -> List.of(), PRESENT);
+    private static final DefaultFiles DEFAULTS = BasesTest.product(List.of(FIRST, SECOND), PRESENT);
+
+    private static final BaseRecord NO_RECORD = new BaseRecord(Map.of(), List.of());
 
     @TempDir
     Path folder;
 
-    private static Stream<String> lines(String release, Map<String, String> files) {
-        return files.keySet().stream().map(name -> release + " " + DefaultFiles.hash(files.get(name)) + " " + name);
-    }
-
     private static Map<String, Outcome> outcomes(Map<String, String> files) {
         Map<String, Outcome> outcomes = new TreeMap<>();
-        UpdatePlan.of(DEFAULTS.names(), files, DEFAULTS, Set.of())
+        new UpdatePlanner(DEFAULTS, files, new Bases(DEFAULTS, NO_RECORD, files, Map.of(), false), Set.of())
+                .plan(DEFAULTS.names(), NO_RECORD)
                 .entries()
                 .forEach(one -> outcomes.put(one.name(), one.outcome()));
         return outcomes;
@@ -65,7 +62,7 @@ class UpdatePlanTest {
     }
 
     private static UpdateWriter writer(Installation site, String copies) throws IOException {
-        return new UpdateWriter(site, UpdatePlan.of(site, DEFAULTS, List.of()), site.besideRules(copies));
+        return new UpdateWriter(site, UpdatePlan.of(site, DEFAULTS), site.besideRules(copies));
     }
 
     @Test
@@ -105,7 +102,7 @@ class UpdatePlanTest {
                         shipped.text(runbook),
                         "config/exporters/node.yaml",
                         "own"));
-        assertThat(UpdatePlan.of(site, shipped, List.of()).with(Outcome.ADDED))
+        assertThat(UpdatePlan.of(site, shipped).with(Outcome.ADDED))
                 .extracting(UpdatePlan.Entry::name)
                 .contains("config/exporters/redis.yaml")
                 .doesNotContain("config/exporters/node.yaml");
@@ -166,7 +163,8 @@ class UpdatePlanTest {
             assertThat(site.read(DEFAULTS.names()))
                     .as("killed after step " + done)
                     .isEqualTo(PRESENT);
-            assertThat(site.rules().toFile().list()).noneMatch(name -> name.startsWith("."));
+            assertThat(site.rules().toFile().list((any, name) -> name.startsWith(".")))
+                    .containsExactly(".bases");
             FIRST.forEach((name, text) ->
                     assertThat(site.besideRules("copies/" + name)).hasContent(text));
         }
@@ -190,7 +188,7 @@ class UpdatePlanTest {
         DefaultFiles shipped = DefaultFiles.shipped();
         assertThat(Releases.ALL)
                 .allSatisfy(release -> assertThat(
-                                UpdatePlan.of(new Installation(Releases.rules(release), null), shipped, List.of())
+                                UpdatePlan.of(new Installation(Releases.rules(release), null), shipped)
                                         .entries())
                         .as("run hashes.sh for " + release)
                         .filteredOn(one -> !one.outcome().changes())
