@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which garbage collector {@code ./tocsin run} chooses. The real Java gets its options, and prints the collector. */
+/** Which garbage collector {@code ./tocsin} chooses. The real Java gets its options, and prints the collector. */
 @Slow
 class LauncherCollectorTest {
     private static final int COMPLETE_JAR = 6_000_000;
@@ -64,6 +64,26 @@ class LauncherCollectorTest {
             Parallel | @options                  | echo -XX:-UseG1GC -XX:+UseParallelGC >options; ./tocsin run
             """)
     void onlyASmallOrNewSiteGetsTheSerialCollector(String collector, String options, String commands) {
+        assertCollector(collector, options, commands);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            Serial   |                    | ./tocsin status
+            Parallel |                    | ./tocsin replay
+            G1       |                    | ./tocsin bench
+            G1       | -XX:+UseG1GC       | ./tocsin status
+            G1       | -XX:+UseG1GC       | ./tocsin backup
+            G1       | -XX:+UseG1GC       | ./tocsin replay
+            Serial   | -XX:+UseSerialGC   | ./tocsin bench
+            G1       |                    | JAVA_TOOL_OPTIONS=-XX:+UseG1GC ./tocsin ack
+            Parallel | @options           | echo -XX:+UseParallelGC >options; ./tocsin status
+            """)
+    void otherCommandsTakeTheCollectorThatTheUserHasNamed(String collector, String options, String commands) {
+        assertCollector(collector, options, commands);
+    }
+
+    private void assertCollector(String collector, String options, String commands) {
         Map<String, String> environment = Map.of(
                 "JAVA_HOME",
                 System.getProperty("java.home"),
