@@ -1,10 +1,12 @@
 package io.tocsin.membership;
 
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /**
  * Decides which member does a piece of {@link Work}, given what the members say about their networks. A pure function, so members
@@ -49,11 +51,30 @@ record WorkPlacement(Placement placement, Map<String, ReachStatement> statements
     }
 
     private List<String> linked(Work work, List<String> ranked) {
-        List<String> needed = switch (work.kind()) {
-            case RECEIVER -> List.of();
-            case TARGET -> Stream.ofNullable(placement.ownerOf(work.cluster())).toList();
-            case QUERIES -> ranked;
+        return switch (work.kind()) {
+            case RECEIVER -> ranked;
+            case TARGET -> withMostLinks(ranked, owners(Collections.singleton(work.cluster())));
+            case QUERIES -> withMostLinks(withMostLinks(ranked, owners(work.resultClusters())), ranked);
         };
+    }
+
+    /** One for each cluster that has an owner. */
+    private List<String> owners(Collection<String> clusters) {
+        return clusters.stream()
+                .map(placement::ownerOf)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** The clusters whose owners get no results from the member that runs some queries, sorted. */
+    List<String> unreachedClusters(Work queries, String member) {
+        return queries.resultClusters().stream()
+                .filter(cluster -> placement.ownerOf(cluster) != null && !hasLink(member, placement.ownerOf(cluster)))
+                .sorted()
+                .toList();
+    }
+
+    private List<String> withMostLinks(List<String> ranked, List<String> needed) {
         ToLongFunction<String> lacking =
                 one -> needed.stream().filter(other -> !hasLink(one, other)).count();
         long fewest = ranked.stream().mapToLong(lacking).min().orElse(0);

@@ -2,10 +2,12 @@ package io.tocsin.membership;
 
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Head;
+import io.tocsin.model.Rules;
 import io.tocsin.model.Text;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -38,6 +41,9 @@ public final class WorkSharing {
     /** How long work may stay undone before the alert becomes critical. */
     static final int CRITICAL_ROUNDS = 120;
 
+    /** The same as a duration. */
+    public static final Duration CRITICAL_AFTER = Duration.ofSeconds(CRITICAL_ROUNDS);
+
     /** One failed connection of the other member does not end the alert. */
     private static final int BLAME_ROUNDS = 15;
 
@@ -49,7 +55,11 @@ public final class WorkSharing {
     private final ConnectionTrials trials = new ConnectionTrials(this::connectionTo);
     private final MemberLinks links = new MemberLinks();
     private final TakeoverGrace grace = new TakeoverGrace();
+    /** By the name of a query of this member, why nobody has taken its results for two minutes. */
+    private final Map<String, String> untakenResults = new ConcurrentSkipListMap<>();
+
     private int undoneRounds;
+    private int unreachedRounds;
     private volatile boolean several;
     private volatile boolean hasOthers;
     private volatile boolean besideOlder;
@@ -100,6 +110,24 @@ public final class WorkSharing {
                 trials.suspect(work.destination());
             }
         }
+    }
+
+    /**
+     * Says that the results of a query have not been taken for {@link #CRITICAL_AFTER}, which is a critical {@link #problem}.
+     *
+     * @param why null if they are taken, or this member no longer runs the query
+     */
+    public void resultsNotTaken(String query, String why) {
+        if (why == null) {
+            untakenResults.remove(query);
+        } else if (self != null) {
+            untakenResults.put(query, why);
+        }
+    }
+
+    /** Whether a link between members has failed, so that the {@link Work#resultClusters} of queries decide where these run. */
+    public boolean lacksLinks() {
+        return inForce.values().stream().anyMatch(one -> !one.cutFrom().isEmpty());
     }
 
     /** Whether targets or queries are about to move, so that missing readings prove nothing; for 25 seconds at most. */
@@ -258,12 +286,52 @@ public final class WorkSharing {
         ReachProblem next = store || !lost.isEmpty()
                 ? ReachProblem.of(store, lost, outcome(undone), undoneRounds >= CRITICAL_ROUNDS)
                 : null;
+        String lostResults = lostResults(stated);
+        if (lostResults != null) {
+            next = new ReachProblem(next == null ? lostResults : lostResults + "; " + next.text(), true);
+        }
         if (next != null && problem == null) {
             log.warn(LogFamily.FAILURE, "⚠️ {}", Text.clean(next.text()));
         } else if (next == null && problem != null) {
             log.info(LogFamily.SUCCESS, "★ this member no longer misses what another member reaches");
         }
         problem = next;
+    }
+
+    /**
+     * Which results of queries nobody has taken for two minutes; null if there are none. If a link is missing, the owner that raises the
+     * alert says so, as the report of the member that runs the queries may not arrive either.
+     */
+    private String lostResults(WorkPlacement stated) {
+        String unreached = offered().stream()
+                .filter(work -> work.kind() == Work.Kind.QUERIES)
+                .sorted(Comparator.comparing(Work::shown))
+                .map(work -> unreachedOwners(work, stated))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        unreachedRounds = unreached == null ? 0 : unreachedRounds + 1;
+        if (unreached != null) {
+            return unreachedRounds >= CRITICAL_ROUNDS
+                            && self.equals(stated.placement().ownerOf(alertCluster))
+                    ? unreached
+                    : null;
+        }
+        return untakenResults.entrySet().stream()
+                .findFirst()
+                .map(one -> "nobody takes the results of query " + one.getKey() + ", so it raises no alerts: "
+                        + one.getValue())
+                .orElse(null);
+    }
+
+    private String unreachedOwners(Work queries, WorkPlacement stated) {
+        String member = memberFor(queries, stated.placement());
+        List<String> clusters = member == null ? List.of() : stated.unreachedClusters(queries, member);
+        return clusters.isEmpty()
+                ? null
+                : "nobody takes the results of query server " + queries.shown() + " for cluster " + Rules.some(clusters)
+                        + ", so they raise no alerts: " + member
+                        + " runs its queries, and cannot reach the owner on the event bus";
     }
 
     private boolean isUndone(Work work, long need, WorkPlacement stated) {

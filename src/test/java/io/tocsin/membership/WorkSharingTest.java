@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members on a simulated network, in which a connection to what is cut never ends, as with dropped packets. */
 @Slow
@@ -147,6 +149,91 @@ class WorkSharingTest {
         THREE.stream().filter(other -> !other.equals(cut)).forEach(other -> cutLink(cut, other));
         pass(20);
         assertThat(doers(PROMETHEUS)).hasSize(1).doesNotContain(cut);
+    }
+
+    private void blockPortOf(String member) {
+        members.keySet().stream().filter(other -> !other.equals(member)).forEach(other -> cutLink(member, other));
+    }
+
+    private List<Work> queriesOfThirtyServers(Set<String> clusters) {
+        List<Work> all = IntStream.range(0, 30)
+                .mapToObj(n -> Work.queries("http://prometheus-" + n, clusters))
+                .toList();
+        members.values()
+                .forEach(member -> member.offer(
+                        "queries",
+                        all.stream()
+                                .map(work -> new WorkSharing.Offer(work, Future::succeededFuture))
+                                .toList()));
+        return all;
+    }
+
+    private List<String> clustersOfAnotherOwner(int count) {
+        String other = THREE.stream()
+                .filter(member -> !member.equals(owner()))
+                .findFirst()
+                .orElseThrow();
+        return IntStream.range(0, 1000)
+                .mapToObj(n -> "shop" + n)
+                .filter(name -> placement.ownerOf(name).equals(other))
+                .limit(count)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void queriesGoToTheOwnerOfTheirResultsIfItsPortIsBlocked(int size) {
+        THREE.stream().skip(size).forEach(this::kill);
+        List<Work> queries = queriesOfThirtyServers(Set.of("default"));
+        blockPortOf(owner());
+        pass(200);
+
+        queries.forEach(work -> assertThat(doers(work)).containsExactly(owner()));
+        assertThat(problems).isEmpty();
+    }
+
+    @Test
+    void queriesLeaveAnOwnerThatGetsNoneOfTheirResults() {
+        List<Work> queries = queriesOfThirtyServers(Set.copyOf(clustersOfAnotherOwner(1)));
+        blockPortOf(owner());
+        pass(200);
+
+        queries.forEach(work -> assertThat(doers(work)).hasSize(1).doesNotContain(owner()));
+        assertThat(problems).isEmpty();
+    }
+
+    @Test
+    void resultsThatCannotReachTheirOwnerAreCriticalAfterTwoMinutesAtTheOwnerOfTheAlert() {
+        Set<String> clusters = new HashSet<>(clustersOfAnotherOwner(2));
+        clusters.add("default");
+        queriesOfThirtyServers(clusters);
+        blockPortOf(owner());
+        pass(120);
+        assertThat(problems).isEmpty();
+
+        pass(20);
+        assertThat(blamed()).containsExactly(owner());
+        assertThat(problemOf(owner()).critical()).isTrue();
+        assertThat(problemOf(owner()).text())
+                .startsWith("nobody takes the results of query server http://prometheus-0 for cluster default");
+
+        cuts.clear();
+        pass(90);
+        assertThat(blamed()).isEmpty();
+    }
+
+    @Test
+    void resultsThatAreRefusedForAnotherReasonAreCriticalAtTheirMember() {
+        members.get(THREE.get(0)).resultsNotTaken("errors", "the cluster is being restored");
+        pass(1);
+        assertThat(problemOf(THREE.get(0)))
+                .isEqualTo(new ReachProblem(
+                        "nobody takes the results of query errors, so it raises no alerts: the cluster is being restored",
+                        true));
+
+        members.get(THREE.get(0)).resultsNotTaken("errors", null);
+        pass(1);
+        assertThat(blamed()).isEmpty();
     }
 
     @Test

@@ -47,9 +47,9 @@ record QueryClient(Vertx vertx, Connector connector, CollectorContext collector)
     }
 
     /** Lets members find out which of them reaches the server of a query. */
-    WorkSharing.Offer offer(QuerySettings query) {
+    WorkSharing.Offer offer(QuerySettings query, Work work) {
         return new WorkSharing.Offer(
-                Work.queries(query.server()),
+                work,
                 () -> new SharedHttpClient(
                                 connector,
                                 WorkSharing.CONNECT_LIMIT,

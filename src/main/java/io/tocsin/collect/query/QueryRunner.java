@@ -3,6 +3,7 @@ package io.tocsin.collect.query;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.query.QueryStatus.State;
 import io.tocsin.collect.query.ResultMapper.Mapped;
+import io.tocsin.membership.WorkSharing;
 import io.tocsin.model.Head;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Telemetry;
@@ -45,6 +46,9 @@ final class QueryRunner {
 
     /** How many answers in a row had results, and no number among them. */
     private int answersWithoutNumber;
+
+    /** Since when no results have been taken; null if the last ones were. */
+    private Instant untakenSince;
 
     private long tookMs;
     private volatile QueryStatus status = QueryStatus.of(State.NEW, null);
@@ -91,6 +95,7 @@ final class QueryRunner {
         stopped = true;
         stopFirst.run();
         stopTimer.run();
+        collector.sharing().resultsNotTaken(query.name(), null);
     }
 
     private void run() {
@@ -239,7 +244,19 @@ final class QueryRunner {
         }
         return reporter.send(messages)
                 .onSuccess(taken -> taken.rejected().stream().findFirst().ifPresent(one -> notEvaluated(one.error())))
-                .onFailure(cause -> notEvaluated(cause.getMessage()));
+                .onFailure(cause -> notEvaluated(cause.getMessage()))
+                .onComplete(sent ->
+                        noteTaken(sent.failed() ? String.valueOf(sent.cause().getMessage()) : null));
+    }
+
+    /** @param failure why the results were not taken; null if they were */
+    private void noteTaken(String failure) {
+        Instant now = collector.now();
+        untakenSince = failure == null ? null : Objects.requireNonNullElse(untakenSince, now);
+        boolean lasts = untakenSince != null && !now.isBefore(untakenSince.plus(WorkSharing.CRITICAL_AFTER));
+        if (!stopped) {
+            collector.sharing().resultsNotTaken(query.name(), lasts ? failure : null);
+        }
     }
 
     /** The alert has the labels of the query, so it is routed like the alerts on the results. */

@@ -60,6 +60,8 @@ public final class QueryVerticle extends VerticleBase {
     private boolean complete;
     private boolean searchDue = true;
     private boolean searching;
+    private ResultClusters resultClusters = ResultClusters.UNKNOWN;
+    private boolean readsClusters;
     private boolean stopped;
 
     /**
@@ -172,9 +174,14 @@ public final class QueryVerticle extends VerticleBase {
             return;
         }
         checkOlderMembers();
+        readResultClusters();
         collector
                 .sharing()
-                .offer("queries", settings.stream().map(client::offer).toList());
+                .offer(
+                        "queries",
+                        settings.stream()
+                                .map(query -> client.offer(query, workOf(query.server())))
+                                .toList());
         run(settings.stream()
                 .filter(query -> suspended == null && isPlacedHere(query.server()))
                 .toList());
@@ -189,7 +196,26 @@ public final class QueryVerticle extends VerticleBase {
     }
 
     private boolean isPlacedHere(String server) {
-        return members.isPlacedHere().test(Work.queries(server));
+        return members.isPlacedHere().test(workOf(server));
+    }
+
+    private Work workOf(String server) {
+        return resultClusters.workOf(server, settings, mapper.mapping());
+    }
+
+    /** Reads them at each review while they decide the placement. If the store is unavailable, those of the last time stay. */
+    private void readResultClusters() {
+        if (readsClusters || settings.isEmpty() || !collector.sharing().lacksLinks()) {
+            return;
+        }
+        readsClusters = true;
+        context.executeBlocking(() -> ResultClusters.of(documents.all()), true).onComplete(found -> {
+            if (found.succeeded() && !found.result().equals(resultClusters)) {
+                resultClusters = found.result();
+                review();
+            }
+            readsClusters = false;
+        });
     }
 
     private void checkOlderMembers() {

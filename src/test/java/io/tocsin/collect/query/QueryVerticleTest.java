@@ -186,6 +186,25 @@ class QueryVerticleTest {
     }
 
     @Test
+    void otherMembersLearnFromTheStoreToWhichClustersTheResultsGo() throws Exception {
+        List<QuerySettings> queries = settings("q, labels: {cluster: mail}");
+        String url = queries.get(0).server();
+        assertThat(ResultClusters.of(documents.all())
+                        .workOf(url, queries, MappingSettings.DEFAULT)
+                        .resultClusters())
+                .containsExactly("mail");
+
+        server.answer("q", vector("cluster=shop instance=web-1:80 1", "instance=web-2:80 1"));
+        start("q");
+        await().until(() -> stored("q").contains("web-1"));
+
+        assertThat(ResultClusters.of(documents.all())
+                        .workOf(url, queries, MappingSettings.DEFAULT)
+                        .resultClusters())
+                .containsExactlyInAnyOrder("shop", "default");
+    }
+
+    @Test
     void resultIsAReadingOfThePresentWithTheNameOfItsQuery() throws Exception {
         server.require("Basic dTpw");
         server.answer("q", vector("__name__=x cluster=shop instance=web-1:80 team=a version=2 empty= 0.5"));
