@@ -1,5 +1,6 @@
 package io.tocsin.config;
 
+import io.tocsin.model.FileText;
 import io.tocsin.model.Sha256;
 import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.SettingPlace;
@@ -17,8 +18,13 @@ import java.util.Map;
  * @param path null if there is none
  * @param keys its keys, which nothing changes; none if it cannot be read
  * @param hash of its content; empty if it cannot be read
+ * @param text its content, with the comments; null if that is not known
  */
-record ConfigFile(Path path, YamlNode.Mapping keys, String hash) {
+record ConfigFile(Path path, YamlNode.Mapping keys, String hash, String text) {
+    ConfigFile(Path path, YamlNode.Mapping keys, String hash) {
+        this(path, keys, hash, null);
+    }
+
     /** Reads the file, and reports why it cannot. */
     static ConfigFile read(Path file, ProblemCollector report) {
         if (file == null) {
@@ -26,19 +32,28 @@ record ConfigFile(Path path, YamlNode.Mapping keys, String hash) {
         }
         // a pipe has its content once
         String hash = Files.isRegularFile(file) ? hash(file) : "";
+        String text = Files.isRegularFile(file) ? text(file) : null;
         SettingPlace top = SettingPlace.file(file.toString(), 1, 1);
         YamlNode root = YamlReader.read(
                 file,
                 (place, path, what, hint) -> report.problem(place, path, hint.isEmpty() ? what : what + "; " + hint));
         if (root instanceof YamlNode.Mapping keys) {
-            return new ConfigFile(file, new YamlNode.Mapping(top, keys.entries()), hash);
+            return new ConfigFile(file, new YamlNode.Mapping(top, keys.entries()), hash, text);
         }
         if (root != null && root.plain() != null) {
             report.problem(root.place(), "", "expected keys such as http: and receivers:");
         } else if (root != null && file.toFile().length() == 0) {
             report.warning(top, "", "is empty, so every setting has its default, and only the log is notified");
         }
-        return new ConfigFile(file, new YamlNode.Mapping(top), hash);
+        return new ConfigFile(file, new YamlNode.Mapping(top), hash, text);
+    }
+
+    private static String text(Path file) {
+        try {
+            return FileText.decode(YamlReader.bytes(file));
+        } catch (IOException reportedWhenParsed) {
+            return null;
+        }
     }
 
     /** The hash of the present content of a file, which may be null. */

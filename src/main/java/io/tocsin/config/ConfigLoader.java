@@ -126,7 +126,7 @@ public final class ConfigLoader {
                 file.hash(),
                 tree,
                 values,
-                copy == null ? LastInForce.of(file.keys()) : copy,
+                copy == null ? LastInForce.of(file) : copy,
                 leftOut);
         return new LoadedConfig(loaded.settings().with(origin), loaded.warnings(), loaded.values());
     }

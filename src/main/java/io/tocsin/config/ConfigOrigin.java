@@ -78,6 +78,11 @@ public final class ConfigOrigin {
         return this != NONE && fileHash == null;
     }
 
+    /** The content of the configuration file when it had these settings, with the secrets that are written in it. */
+    public String fileText() {
+        return copy.text();
+    }
+
     /** Those lines of {@link Settings#mistakes} that name the parts which the start has left out. */
     public List<String> leftOut() {
         return ConfigLoader.leftOut(leftOut);

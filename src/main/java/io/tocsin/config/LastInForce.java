@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 
 /**
  * A copy of the configuration file that was last in force. It is saved in a {@link CopyFile} only while an edit is refused, for a
- * start in that time. It has every value as the file had it, secrets included, but not the content of the files that keys name.
+ * start or a backup in that time. It has every value as the file had it, secrets included, but not the content of the files that keys name.
  */
 final class LastInForce {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -25,17 +25,26 @@ final class LastInForce {
     private final Supplier<JsonNode> keys;
     private final boolean empty;
 
+    /** The file as it was written; null in the copy of an earlier release. */
+    private final String text;
+
     /** The place of the secrets that the copy of an earlier release lacks; null if this copy was not read. */
     private final SettingPlace lacking;
 
-    private LastInForce(Supplier<JsonNode> keys, boolean empty, SettingPlace lacking) {
+    private LastInForce(Supplier<JsonNode> keys, boolean empty, String text, SettingPlace lacking) {
         this.keys = keys;
         this.empty = empty;
+        this.text = text;
         this.lacking = lacking;
     }
 
-    static LastInForce of(YamlNode.Mapping file) {
-        return new LastInForce(() -> json(file), file.entries().isEmpty(), null);
+    static LastInForce of(ConfigFile file) {
+        return new LastInForce(() -> json(file.keys()), file.keys().entries().isEmpty(), file.text(), null);
+    }
+
+    /** The content of a configuration file with these keys. JSON stands in for a text that is not known, as it is valid YAML. */
+    String text() {
+        return text != null ? text : keys.get().toPrettyString() + "\n";
     }
 
     /** Whether the file has no keys. */
@@ -64,7 +73,10 @@ final class LastInForce {
      * @param waiting the hash of a file without mistakes that a start must not take; empty for none
      */
     String document(ConfigSource source, String waiting) {
-        ObjectNode document = NODES.objectNode().put("file", name(source)).put("waiting", waiting);
+        ObjectNode document = NODES.objectNode()
+                .put("file", name(source))
+                .put("waiting", waiting)
+                .put("text", text);
         return document.set("keys", keys.get()).toPrettyString();
     }
 
@@ -103,7 +115,8 @@ final class LastInForce {
         }
         JsonNode keys = new HashedSecrets(source.file()).restored(document.path("keys"));
         SettingPlace lacking = SettingPlace.file(file + " (of an earlier release)");
-        LastInForce copy = new LastInForce(() -> keys, keys.isEmpty(), lacking);
+        LastInForce copy = new LastInForce(
+                () -> keys, keys.isEmpty(), document.path("text").textValue(), lacking);
         return copy.node(keys, SettingPlace.file(file.toString())) instanceof YamlNode.Mapping tree
                 ? Optional.of(new Saved(copy, tree, document.path("waiting").asText()))
                 : Optional.empty();

@@ -51,18 +51,19 @@ public final class BackupCommand extends Subcommand {
             throw Exit.failure("no backup: there is no folder " + file + "; create it first");
         }
         BackupOptions.Found found = options.present(terminal);
-        Path backup =
-                found.isSure() ? complete : Path.of(complete.toString().replaceFirst("(\\.zip)?$", "-incomplete$1"));
         try {
-            String version = ProductVersion.running().text();
-            BackupWriter.Written written = found.isSure()
-                    ? BackupWriter.write(backup, found.locations(), version, now)
-                    : BackupWriter.writeFound(backup, found.locations(), version, now);
+            BackupWriter.Written written = BackupWriter.write(
+                    complete,
+                    found.contents(),
+                    other -> options.named(terminal, other),
+                    ProductVersion.running().text(),
+                    now);
+            Path backup = written.file();
             String dump = found.config() == null
                     ? null
                     : DumpCommand.of(found.config(), backup).orElse(null);
             reply.print(
-                    () -> document(backup, written, dump).put("complete", found.isSure()),
+                    () -> document(backup, written, dump).put("complete", found.isSure() && written.refusal() == null),
                     List.of(backup.toString()),
                     () -> print(backup, written, dump));
             if (found.config() == null && found.locations().onServer()) {
@@ -72,6 +73,13 @@ public final class BackupCommand extends Subcommand {
                 throw Exit.failure(
                         backup
                                 + " may lack the database or other files, as the configuration has errors; correct them, and use the options and variables of run");
+            }
+            if (written.refusal() != null) {
+                throw Exit.failure(backup + " cannot be restored: " + written.refusal());
+            }
+            if (!written.neededOptions().isEmpty()) {
+                reply.note(
+                        "to restore it, add " + written.neededOptions() + ", as that is outside of Tocsin's folders");
             }
             return 0;
         } catch (BackupException fault) {

@@ -1,8 +1,12 @@
 package io.tocsin.cli.admin;
 
+import io.tocsin.cli.admin.backup.BackupWriter;
 import io.tocsin.cli.admin.backup.FileLocations;
+import io.tocsin.cli.admin.backup.RestorePlan;
 import io.tocsin.cli.command.ConfigOptions;
 import io.tocsin.cli.output.Terminal;
+import io.tocsin.config.ConfigOrigin;
+import io.tocsin.config.ConfigProblem;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.LoadedConfig;
 import java.nio.file.Path;
@@ -28,7 +32,13 @@ final class BackupOptions {
      * @param config the configuration with which Tocsin would start; null if it would not
      * @param isSure whether the locations are known to be those of the store and of every file
      */
-    record Found(FileLocations locations, LoadedConfig config, boolean isSure) {}
+    record Found(FileLocations locations, LoadedConfig config, boolean isSure) {
+        BackupWriter.Contents contents() {
+            ConfigOrigin origin =
+                    config == null ? ConfigOrigin.NONE : config.settings().origin();
+            return new BackupWriter.Contents(locations, isSure, origin.isCopy() ? origin.fileText() : null);
+        }
+    }
 
     /** Finds the files also if the configuration has mistakes, and prints these. */
     Found present(Terminal terminal) {
@@ -76,12 +86,14 @@ final class BackupOptions {
      *
      * @param other the file; null for the present one
      */
-    FileLocations named(Terminal terminal, Path other) {
+    RestorePlan.Configuration named(Terminal terminal, Path other) {
         try {
-            return locations(config.load(terminal, other == null ? config.file(null) : other, data)
-                    .values());
+            LoadedConfig loaded = config.load(terminal, other == null ? config.file(null) : other, data);
+            return new RestorePlan.Configuration(locations(loaded.values()), List.of());
         } catch (ConfigProblems problems) {
-            return locations(problems.values());
+            return new RestorePlan.Configuration(
+                    locations(problems.values()),
+                    problems.problems().stream().map(ConfigProblem::key).toList());
         }
     }
 

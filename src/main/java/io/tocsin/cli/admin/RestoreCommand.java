@@ -6,12 +6,12 @@ import io.tocsin.cli.admin.backup.BackupException;
 import io.tocsin.cli.admin.backup.BackupFile;
 import io.tocsin.cli.admin.backup.FileLocations;
 import io.tocsin.cli.admin.backup.Restore;
+import io.tocsin.cli.admin.backup.RestorePlan;
 import io.tocsin.cli.command.Subcommand;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.Table;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -43,28 +43,15 @@ public final class RestoreCommand extends Subcommand {
     @Override
     protected int run() throws IOException {
         try (BackupFile backup = BackupFile.open(file)) {
-            FileLocations locations = locations(backup);
-            List<Restore.Restored> files = Restore.run(
-                    backup, locations, databaseOnly, terminal.clock().instant());
-            reply.print(() -> document(backup, files), List.of(), () -> print(backup, files, locations));
+            RestorePlan plan = RestorePlan.of(backup, databaseOnly, other -> options.named(terminal, other));
+            List<Restore.Restored> files = Restore.run(plan, terminal.clock().instant());
+            reply.print(() -> document(backup, files), List.of(), () -> print(backup, files, plan.locations()));
+            if (plan.remark() != null) {
+                reply.warn("warning: " + plan.remark());
+            }
             return 0;
         } catch (BackupException fault) {
             throw Exit.failure(fault.getMessage());
-        }
-    }
-
-    /** Where the files belong: the configuration that is in force afterwards says so. */
-    private FileLocations locations(BackupFile backup) throws IOException {
-        Path config = databaseOnly ? null : backup.config().orElse(null);
-        if (config == null) {
-            return options.named(terminal, null);
-        }
-        try {
-            FileLocations locations = options.named(terminal, config);
-            Restore.refuseOutside(backup, locations, config);
-            return locations;
-        } finally {
-            Files.delete(config);
         }
     }
 

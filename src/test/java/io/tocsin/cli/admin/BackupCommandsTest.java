@@ -6,12 +6,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tocsin.cli.CliFixture;
 import io.tocsin.cli.CliFixture.Result;
+import io.tocsin.config.ConfigLoader;
+import io.tocsin.config.ConfigOrigin;
+import io.tocsin.config.Overrides;
 import io.tocsin.model.AlertKey;
 import io.tocsin.store.DutyLog;
 import io.tocsin.store.SqlStore;
 import io.tocsin.store.TestStores;
 import io.tocsin.store.kept.Note;
 import io.tocsin.store.kept.SentMessage;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +31,8 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -543,6 +549,115 @@ class BackupCommandsTest {
         assertThat(restored.err()).contains("restore it with pg_restore");
         assertThat(home.resolve("secrets/users")).hasContent("# users");
         assertThat(run("restore", backup, "--database-only").err()).contains("contains no database");
+    }
+
+    /** Edits the configuration as if a running Tocsin had refused that; returns the former text. */
+    private String refuse(UnaryOperator<String> edit, boolean valid) throws Exception {
+        store("main");
+        Path file = home.resolve("tocsin.yaml");
+        String former = Files.readString(write("tocsin.yaml", "# ask Ann first\n" + Files.readString(file)));
+        ConfigOrigin inForce = ConfigLoader.load(file, Map.of(), Map.of(), new Overrides(null, data))
+                .settings()
+                .origin();
+        write("tocsin.yaml", edit.apply(former));
+        inForce.keepCopy(valid);
+        return former;
+    }
+
+    private void loseEverything() throws IOException {
+        Files.move(home, folder.resolve("lost"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a: [", "stor: {url: 'sqlite:other.db'}", "store: {url: nonsense}", "http: {port: many}"})
+    void backupAfterARefusedEditRestoresTheLastConfigurationThatLoaded(String line) throws Exception {
+        String former = refuse(text -> text + line + "\n", false);
+        backUp();
+        loseEverything();
+
+        Result result = run("restore", backup);
+
+        assertThat(result.code()).as(result.err()).isZero();
+        assertThat(result.err())
+                .contains("does not load, so the last one that did is restored", home + "/tocsin.yaml.refused");
+        assertThat(home.resolve("tocsin.yaml")).hasContent(former);
+        assertThat(home.resolve("tocsin.yaml.refused")).hasContent(former + line + "\n");
+        assertThat(home.resolve("secrets/users")).hasContent("# users");
+        assertThat(clusters()).containsExactly("main");
+    }
+
+    @Test
+    void editThatLoadsIsRestoredAlsoIfItWasHeldBack() throws Exception {
+        refuse(text -> text.replaceAll("accounts:.*\n", ""), true);
+        backUp();
+        loseEverything();
+
+        Result result = run("restore", backup);
+
+        assertThat(result.code()).as(result.err()).isZero();
+        assertThat(result.err()).doesNotContain("warning");
+        assertThat(home.resolve("tocsin.yaml")).content().doesNotContain("accounts");
+        assertThat(home.resolve("tocsin.yaml.refused")).doesNotExist();
+        assertThat(home.resolve("secrets/users")).hasContent("# users");
+    }
+
+    @Test
+    void copyThatAnEarlierReleaseHasKeptIsRestoredWithoutItsComments() throws Exception {
+        refuse(text -> text + "a: [\n", false);
+        Path copy = data.resolve("configuration-in-force.json");
+        JsonObject document = new JsonObject(Files.readString(copy));
+        document.remove("text");
+        document.getJsonObject("keys").put("http", JsonObject.of("port", "8700"));
+        Files.writeString(copy, document.encode());
+        backUp();
+        loseEverything();
+
+        assertThat(run("restore", backup)).returns(0, Result::code);
+        assertThat(ConfigLoader.load(home.resolve("tocsin.yaml"), Map.of(), Map.of(), new Overrides(null, data))
+                        .settings()
+                        .http()
+                        .port())
+                .isEqualTo(8700);
+    }
+
+    @Test
+    void backupWithOnlyABrokenFileIsRestoredBesideTheRepairedOne() throws Exception {
+        store("main");
+        String repaired = Files.readString(home.resolve("tocsin.yaml"));
+        write("tocsin.yaml", repaired + "a: [\n");
+        run("backup", backup, "--set", "accounts.users_file=" + home + "/secrets/users");
+        write("tocsin.yaml", repaired);
+        Files.delete(home.resolve("secrets/users"));
+
+        Result result = run("restore", folder.resolve("tocsin-incomplete.zip"));
+
+        assertThat(result.code()).as(result.err()).isZero();
+        assertThat(result.err()).contains("does not load, so the present one stays");
+        assertThat(home.resolve("tocsin.yaml")).hasContent(repaired);
+        assertThat(home.resolve("secrets/users")).hasContent("# users");
+    }
+
+    @Test
+    void backupThatARestoreWouldRefuseIsNotCalledComplete() throws IOException {
+        store("main");
+        write("rules/site\tdisk.drl", "a name that no backup may have");
+
+        Result result = run("backup", backup);
+
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.err()).contains("tocsin-incomplete.zip cannot be restored", "disk.drl");
+        assertThat(backup).doesNotExist();
+        assertThat(folder.resolve("tocsin-incomplete.zip")).exists();
+    }
+
+    @Test
+    void backupNamesTheOptionThatItsRestoreNeeds() throws IOException {
+        store("main");
+        Path elsewhere = Files.move(home.resolve("rules"), folder.resolve("elsewhere"));
+        write("tocsin.yaml", "rules: {path: " + elsewhere + "}\n");
+
+        assertThat(run("backup", backup).err()).contains("to restore it, add --set rules.path=" + elsewhere);
+        assertThat(run("restore", backup, "--set", "rules.path=" + elsewhere)).returns(0, Result::code);
     }
 
     @Test

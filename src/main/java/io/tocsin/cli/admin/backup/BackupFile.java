@@ -139,24 +139,40 @@ public final class BackupFile implements AutoCloseable {
         return manifest.created();
     }
 
-    /** Writes the configuration file to a temporary file, which the caller deletes; empty if there is none. */
-    public Optional<Path> config() {
-        Optional<Manifest.Entry> entry = files().stream()
-                .filter(each -> each.name().equals(FileLocations.CONFIG))
-                .findFirst();
+    boolean contains(String name) {
+        return files().stream().anyMatch(each -> each.name().equals(name));
+    }
+
+    /** Writes a configuration file to a temporary file, which the caller deletes; empty if there is none of this name. */
+    Optional<Path> config(String name) {
+        Optional<Manifest.Entry> entry =
+                files().stream().filter(each -> each.name().equals(name)).findFirst();
         return entry.map(config -> {
             try {
-                Path copy = Files.createTempFile("tocsin", ".yaml");
-                copy.toFile().deleteOnExit();
-                try (OutputStream out = Files.newOutputStream(copy)) {
-                    copy(config, out);
-                }
-                return copy;
+                return extract(config, Files.createTempFile("tocsin", ".yaml"));
             } catch (IOException fault) {
-                throw new BackupException(
-                        "the folder for temporary files cannot be written: " + FileErrors.reason(fault), fault);
+                return extractBeside(config, fault);
             }
         });
+    }
+
+    /** A backup must also succeed while the disk of the temporary files is full. */
+    private Path extractBeside(Manifest.Entry entry, IOException fault) {
+        try {
+            return extract(entry, Files.createTempFile(file.toAbsolutePath().getParent(), "tocsin", ".yaml"));
+        } catch (IOException too) {
+            fault.addSuppressed(too);
+            throw new BackupException(
+                    "the folder for temporary files cannot be written: " + FileErrors.reason(fault), fault);
+        }
+    }
+
+    private Path extract(Manifest.Entry entry, Path temporary) throws IOException {
+        temporary.toFile().deleteOnExit();
+        try (OutputStream out = Files.newOutputStream(temporary)) {
+            copy(entry, out);
+        }
+        return temporary;
     }
 
     @Override

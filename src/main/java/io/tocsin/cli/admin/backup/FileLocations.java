@@ -9,6 +9,7 @@ import io.tocsin.store.StoreSettings;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,10 @@ import java.util.stream.Stream;
 public final class FileLocations {
     static final String DATABASE = "tocsin.db";
     static final String CONFIG = "tocsin.yaml";
+
+    /** The configuration file as it was last in force. A backup has it only if Tocsin had refused the file. */
+    static final String CONFIG_IN_FORCE = "tocsin.yaml.in-force";
+
     static final String RULES = "rules/";
 
     static final String EXPORTERS = "exporters/";
@@ -45,6 +50,9 @@ public final class FileLocations {
     private final Path data;
     private final Path config;
 
+    /** Whether the configuration file of a backup is restored beside its place, as it does not load. */
+    private final boolean setsConfigAside;
+
     /**
      * The locations that a configuration names.
      *
@@ -53,9 +61,41 @@ public final class FileLocations {
      * @param config the configuration file; may be missing
      */
     public FileLocations(List<LoadedConfig.Value> values, Path data, Path config) {
-        this.values = values.stream().collect(Collectors.toMap(LoadedConfig.Value::key, Function.identity()));
+        this(
+                values.stream().collect(Collectors.toMap(LoadedConfig.Value::key, Function.identity())),
+                data,
+                config,
+                false);
+    }
+
+    private FileLocations(Map<String, LoadedConfig.Value> values, Path data, Path config, boolean setsConfigAside) {
+        this.values = values;
         this.data = data;
         this.config = config;
+        this.setsConfigAside = setsConfigAside;
+    }
+
+    /** These locations, and those of another configuration for the keys that have no value here. */
+    public FileLocations orElse(FileLocations other) {
+        Map<String, LoadedConfig.Value> both = new HashMap<>(values);
+        other.values.forEach(
+                (key, value) -> both.merge(key, value, (own, any) -> own.shown().isEmpty() ? value : own));
+        return new FileLocations(both, data, config, setsConfigAside);
+    }
+
+    /** The same for a restore that leaves the place of the configuration to another file than {@code tocsin.yaml}. */
+    FileLocations withConfigAside() {
+        return new FileLocations(values, data, config, true);
+    }
+
+    /** Whether a restore has a use for a file of a backup. */
+    boolean wants(String name) {
+        return setsConfigAside || !name.equals(CONFIG_IN_FORCE);
+    }
+
+    /** The name in a backup of the file that a key names. */
+    static String nameOf(String key) {
+        return NAMED + key;
     }
 
     /** Whether the database is on a PostgreSQL server, not in a file. */
@@ -95,7 +135,9 @@ public final class FileLocations {
         return switch (name) {
             case DATABASE -> onServer() ? Optional.empty() : Optional.of(StoreFiles.database(store()));
             case SESSION_KEY -> Optional.of(data.resolve(SESSION_KEY));
-            case CONFIG -> Optional.of(config);
+            case CONFIG ->
+                Optional.of(setsConfigAside ? config.resolveSibling(config.getFileName() + ".refused") : config);
+            case CONFIG_IN_FORCE -> Optional.of(config);
             default ->
                 Optional.of(value(key(name))).filter(path -> !path.isEmpty()).map(Path::of);
         };
@@ -120,13 +162,13 @@ public final class FileLocations {
     }
 
     /**
-     * Whether a file would leave the working folder, the data folder and that of the configuration because the given
-     * configuration file says so, not an option or a variable.
+     * Whether a file would leave the working folder, the data folder and that of the configuration because one of the given
+     * configuration files says so, not an option or a variable.
      */
-    boolean leaves(String name, Path saved) {
+    boolean leaves(String name, List<Path> saved) {
         LoadedConfig.Value value = values.get(key(name));
         return value != null
-                && value.from().startsWith(saved + ":")
+                && saved.stream().anyMatch(file -> value.from().startsWith(file + ":"))
                 && of(name).filter(this::isOutside).isPresent();
     }
 

@@ -53,26 +53,19 @@ public final class Restore implements AutoCloseable {
      * Restores a backup while no member uses the data folder. Files that are equal stay as they are; others are kept under
      * another name.
      *
-     * @param locations where the files belong
-     * @param databaseOnly whether to leave out everything but the database
      * @param now the time, for the names of former files
      * @throws BackupException if it is refused or fails; the message says whether anything has changed
      */
-    public static List<Restored> run(BackupFile backup, FileLocations locations, boolean databaseOnly, Instant now) {
-        List<Manifest.Entry> entries = backup.files().stream()
-                .filter(entry -> !databaseOnly || entry.name().equals(FileLocations.DATABASE))
-                .toList();
-        if (entries.isEmpty()) {
-            throw new BackupException(
-                    backup + " contains no database: see docs/operations/backup.md#back-up-postgresql", null);
-        }
-        entries.forEach(entry -> refuseUnplaced(backup, locations, entry.name()));
+    public static List<Restored> run(RestorePlan plan, Instant now) {
+        plan.refuseOutside();
+        BackupFile backup = plan.backup();
+        FileLocations locations = plan.locations();
         try (StoreFiles store = lock(locations);
                 Restore restore = new Restore(backup, locations, now)) {
             for (Path lock : store.lockFiles()) {
                 FileOwner.copy(lock.getParent(), lock);
             }
-            restore.prepare(entries);
+            restore.prepare(plan.entries());
             restore.replace(store);
             return restore.summary();
         } catch (StoreException fault) {
@@ -90,40 +83,6 @@ public final class Restore implements AutoCloseable {
             FileOwner.createFolders(database.get().toAbsolutePath().getParent());
         }
         return StoreFiles.lock(locations.store());
-    }
-
-    private static void refuseUnplaced(BackupFile backup, FileLocations locations, String name) {
-        if (name.equals(FileLocations.DATABASE) && locations.onServer()) {
-            throw new BackupException(
-                    backup + " contains a database of SQLite, and store.url names PostgreSQL: see"
-                            + " docs/operations/move-to-postgresql.md",
-                    null);
-        }
-        if (locations.of(name).isEmpty()) {
-            throw new BackupException(
-                    backup + " contains the file of " + FileLocations.key(name)
-                            + ", and the configuration names none: use the"
-                            + " --set and the environment variables of ./tocsin run",
-                    null);
-        }
-    }
-
-    /**
-     * Refuses a backup whose configuration names locations outside of the working folder, the data folder and that of the
-     * configuration.
-     *
-     * @param config the configuration file of the backup, from which the locations were read
-     */
-    public static void refuseOutside(BackupFile backup, FileLocations locations, Path config) {
-        for (Manifest.Entry entry : backup.files()) {
-            if (locations.leaves(entry.name(), config)) {
-                throw new BackupException(
-                        backup + " would write to " + locations.of(entry.name()).orElseThrow()
-                                + ", outside of the working folder and those of --data and --config: add --set "
-                                + locations.setting(entry.name()) + " to allow it",
-                        null);
-            }
-        }
     }
 
     private void prepare(List<Manifest.Entry> entries) {

@@ -7,6 +7,7 @@
  * <ul>
  *   <li>{@link FileLocations} decides which files a backup contains.
  *   <li>{@link BackupWriter} writes a backup, and {@link Restore} restores it.
+ *   <li>{@link RestorePlan} decides where its files belong, and has the checks that both commands make.
  * </ul>
  */
 package io.tocsin.cli.admin.backup;
