@@ -258,6 +258,11 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
         return !findings.keysOf(series).isEmpty();
     }
 
+    /** Whether a rule that asks for stale readings has a finding on a series. */
+    boolean misses(String series) {
+        return findings.misses(series);
+    }
+
     /**
      * Whether a finding is on the absence of a series, and its rule matches the open, critical alert of that finding too. The severity
      * of the alert counts, as an exception may have changed that of the finding.

@@ -194,6 +194,7 @@ public final class FactLookup {
         Series one = key == null ? null : series(key);
         return one != null
                 && one.fresh
+                && !one.hasReturned
                 && one.lastReport >= since.toEpochMilli()
                 && (!(fact instanceof Trend) || one.trend != null && one.trend.isFresh());
     }
@@ -203,12 +204,8 @@ public final class FactLookup {
      * reading.
      */
     public Instant validUntil(Standing standing) {
-        List<Object> all = new ArrayList<>(standing.facts());
-        if (!namesAllSeries(standing)) {
-            conclusions.accumulated(standing).forEach(one -> all.addAll(one.facts()));
-        }
         long last = Long.MIN_VALUE;
-        for (Object fact : all) {
+        for (Object fact : allFacts(standing)) {
             if (fact instanceof Source source && source.silent()) {
                 return null;
             }
@@ -223,6 +220,68 @@ public final class FactLookup {
             }
         }
         return last == Long.MIN_VALUE ? null : Instant.ofEpochMilli(last);
+    }
+
+    private List<Object> allFacts(Standing standing) {
+        List<Object> all = new ArrayList<>(standing.facts());
+        if (!namesAllSeries(standing)) {
+            conclusions.accumulated(standing).forEach(one -> all.addAll(one.facts()));
+        }
+        return all;
+    }
+
+    /** Whether any of the {@link LastingReadings} has returned from the store when the session began. */
+    public boolean anyReturned() {
+        return facts.anyReturned();
+    }
+
+    /** Whether all that is known of a fact since the start is one of the {@link LastingReadings}, or several of them for a total. */
+    public boolean hasOnlyReturned(Object fact) {
+        if (!facts.anyReturned()) {
+            return false;
+        }
+        if (fact instanceof Total total) {
+            Tally group = facts.windows().tally(total);
+            return group != null && group.freshMembers > 0 && group.lastReport <= facts.begin();
+        }
+        String key = Because.series(fact);
+        Series one = key == null ? null : series(key);
+        return one != null && one.hasReturned && !one.isHandedOver;
+    }
+
+    /**
+     * Until when a finding may be due to the restart alone, as it rests on readings that have returned from the store; null if it does not.
+     *
+     * <ul>
+     *   <li>If such a reading is missed, its successor may have been sent while Tocsin was stopped. So its source has one time to live.
+     *   <li>If the finding has no other reading, it may lack one with a short time to live, such as a flag that holds it back.
+     * </ul>
+     *
+     * @param onAbsence whether its rule asks for readings that are not fresh
+     */
+    public Instant inDoubtUntil(Standing standing, boolean onAbsence) {
+        List<Object> all = allFacts(standing);
+        List<Object> returned = all.stream().filter(this::hasOnlyReturned).toList();
+        if (returned.isEmpty()) {
+            return null;
+        }
+        long until = Long.MIN_VALUE;
+        for (Object fact : onAbsence ? returned : List.of()) {
+            Series one = series(Because.series(fact));
+            if (one != null && !one.fresh && !one.reading.ended()) {
+                until = Math.max(until, facts.begin() + one.ttlMillis());
+            }
+        }
+        if (all.stream().noneMatch(this::isNews)) {
+            until = Math.max(until, facts.begin() + LastingReadings.SHORT_TTL.toMillis());
+        }
+        return until == Long.MIN_VALUE ? null : Instant.ofEpochMilli(until);
+    }
+
+    /** Whether the series of a fact has reported or ended since the start. */
+    private boolean isNews(Object fact) {
+        String key = Because.series(fact);
+        return key != null && (ended(fact) || fresh(key) && !hasOnlyReturned(fact));
     }
 
     /** The fresh results of the checks that have heard nothing from a node. */

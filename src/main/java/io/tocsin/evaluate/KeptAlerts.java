@@ -6,7 +6,9 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Life;
+import io.tocsin.model.Reading;
 import io.tocsin.model.Severity;
+import io.tocsin.model.Source;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +42,9 @@ public final class KeptAlerts {
     private final Map<AlertKey, Kept> alerts = new HashMap<>();
     private final SmallMultimap<String, AlertKey> byNode = new SmallMultimap<>();
     private final SmallMultimap<String, AlertKey> bySeries = new SmallMultimap<>();
+
+    /** Milliseconds since 1970. */
+    private long listensSince;
 
     /**
      * @param nodes finds a node by its name; null for one that is unknown
@@ -92,13 +97,47 @@ public final class KeptAlerts {
     }
 
     /**
-     * When an alert stops waiting for news, which is {@code stale_after} after the last one. While a silent node keeps the alert open,
-     * the result is always later than now, and says when to ask again.
+     * When an alert stops waiting for news, which is {@code stale_after} after the last one, but not before its sources have
+     * had their time to report after a start. While a silent node keeps the alert open, the result is always later than now, and says when
+     * to ask again.
      */
     public Instant expiry(Life life, Instant lastNews) {
         long last = lastNews.toEpochMilli();
         long start = start(keptBy(life), last);
+        if (start < listensSince) {
+            start = Math.max(
+                    start,
+                    timeToReportEnds(ttlMillis(life)) - settings.staleAfter().toMillis());
+        }
         return (start == last ? lastNews : Instant.ofEpochMilli(start)).plus(settings.staleAfter());
+    }
+
+    /** Notes since when readings can arrive. That none did while Tocsin was stopped says nothing about their sources. */
+    void listenSince(Instant start) {
+        listensSince = start.toEpochMilli();
+    }
+
+    /** When a source with a time to live has had its time to report after the start, milliseconds since 1970. */
+    long timeToReportEnds(long ttlMillis) {
+        return listensSince + Math.max(ttlMillis, settings.defaultTtl().toMillis());
+    }
+
+    /** The longest time to live under an alert. A window or a source does not tell its own, so that of the node counts for it. */
+    private long ttlMillis(Life life) {
+        SourceState node =
+                life.alert().node() == null ? null : nodes.apply(life.alert().node());
+        return life.because().stream()
+                .flatMap(because -> because.facts().stream())
+                .mapToLong(fact -> {
+                    if (fact instanceof Reading reading) {
+                        return reading.head().ttl() == null
+                                ? 0
+                                : reading.head().ttl().toMillis();
+                    }
+                    return node != null && (fact instanceof Source || Because.series(fact) != null) ? node.ttl : 0;
+                })
+                .max()
+                .orElse(0);
     }
 
     /** Whether the silence of its node keeps an alert open, or would. */

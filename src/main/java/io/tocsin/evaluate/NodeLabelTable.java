@@ -83,6 +83,9 @@ public final class NodeLabelTable {
         /** Whether series were said to be gone since it was examined. */
         boolean lostSeries;
 
+        /** Whether a series has got other labels since it was examined. */
+        boolean relabelled;
+
         Node(String name) {
             this.name = name;
         }
@@ -157,8 +160,19 @@ public final class NodeLabelTable {
             node.relabelledAt = series.lastReport;
             due.add(node);
         } else if (node != null) {
+            node.relabelled = true;
             waiting.add(node);
         }
+    }
+
+    /** Has the next {@link #update} examine a node that waits for that with changed series; returns whether it is such a one. */
+    boolean hurry(String name) {
+        Node node = nodes.get(name);
+        boolean mayBeOutdated = node != null && waiting.contains(node) && (node.changes > 0 || node.relabelled);
+        if (mayBeOutdated) {
+            due.add(node);
+        }
+        return mayBeOutdated;
     }
 
     /** Notes that a series began, ended, or turned stale or fresh. */
@@ -338,6 +352,7 @@ public final class NodeLabelTable {
         });
         node.changes = 0;
         node.lostSeries = false;
+        node.relabelled = false;
         publish(node);
     }
 

@@ -159,6 +159,9 @@ public final class RuleSession implements AutoCloseable {
             if (series.isNewerThan(reading)) {
                 return PutResult.OLDER;
             }
+            if (series.hasReturned && facts.takeCopy(series, reading)) {
+                return PutResult.TAKEN;
+            }
             if (!series.fresh && facts.isHistory(reading, clock.getCurrentTime())) {
                 facts.renewStale(series, reading);
                 return PutResult.TAKEN;
@@ -183,6 +186,10 @@ public final class RuleSession implements AutoCloseable {
 
     private void addToWindowsAndTrend(Series series) {
         facts.windows().add(series);
+        addToTrend(series);
+    }
+
+    private void addToTrend(Series series) {
         if (rules.wantsTrends()
                 && rules.wantsTrend(series.reading.metric())
                 && facts.trends().add(series, series.reading)) {
@@ -224,6 +231,25 @@ public final class RuleSession implements AutoCloseable {
         }
     }
 
+    /**
+     * Restores one of the {@link #lasting} readings with its own age, after {@link #restoreState}; returns whether it is a fact again.
+     *
+     * @param isEvidence whether it is behind an open alert
+     */
+    public boolean restoreLasting(Reading reading, boolean isEvidence) {
+        Series series = facts.restoreLasting(reading, isEvidence, now());
+        if (series != null && series.fresh) {
+            facts.windows().addReturned(series);
+            addToTrend(series);
+        }
+        return series != null;
+    }
+
+    /** The readings that outlast a restart. */
+    public LastingReadings lasting() {
+        return facts.series().lasting();
+    }
+
     /** Continues the trends, windows and totals that {@link #state} has saved. Call it before the first reading. */
     public void restoreState(Map<Integer, byte[]> blocks) {
         facts.restore(blocks, rules);
@@ -247,6 +273,7 @@ public final class RuleSession implements AutoCloseable {
     public void resume(ResumePoint point) {
         long now = clock.getCurrentTime();
         facts.state().continueSince(point.startedAt());
+        facts.sources().kept().listenSince(point.startedAt());
         for (Reading reading : point.readings()) {
             Duration ttl = Objects.requireNonNullElse(reading.head().ttl(), settings.defaultTtl());
             boolean expires = point.expiryEnabled() && reading.receivedAt().toEpochMilli() + ttl.toMillis() <= now;
@@ -466,6 +493,15 @@ public final class RuleSession implements AutoCloseable {
             relabelled.addAll(alerts.about(null));
             facts.reapplyExceptions(nodes);
         }
+    }
+
+    /** Brings the labels of one node up to date without the usual wait; false if they were already. */
+    public boolean updateLabelsOf(String node) {
+        boolean mayBeOutdated = sources().labels().hurry(node);
+        if (mayBeOutdated) {
+            updateLabels();
+        }
+        return mayBeOutdated;
     }
 
     /** The ids of the open alerts whose nodes, or the labels of these, may have changed since the last call. */

@@ -89,6 +89,18 @@ final class Series extends ReadingFact implements ExpiryWheel.Target, SeriesMap.
     /** Whether {@link SeriesMap} lists it among those with another reading. */
     boolean changed;
 
+    /** Whether the time to live of its reading is above {@link LastingReadings#SHORT_TTL}. */
+    boolean hasLongTtl;
+
+    /** Whether it is among the {@link LastingReadings}. */
+    boolean isStored;
+
+    /** Whether its reading has returned from the store. That is a fact, but no news of its series. */
+    boolean hasReturned;
+
+    /** For a reading that has returned: whether the previous owner has handed it over too. */
+    boolean isHandedOver;
+
     Evidence evidence;
 
     /** When its reading stops being fresh, milliseconds since 1970. */
@@ -100,6 +112,9 @@ final class Series extends ReadingFact implements ExpiryWheel.Target, SeriesMap.
 
     /** When it last reported, milliseconds since 1970. */
     long lastReport;
+
+    /** A restored series is not removed before this instant, however long Tocsin was stopped; milliseconds since 1970. */
+    long keptUntil;
 
     /** When it reported first, or first after a silence; milliseconds since 1970. */
     long freshSince;
@@ -193,6 +208,28 @@ final class Series extends ReadingFact implements ExpiryWheel.Target, SeriesMap.
         lastReport = newest.receivedAt().toEpochMilli();
         freshSince = fresh ? freshSince : lastReport;
         expiresAt = lastReport + ttl.toMillis();
+        hasLongTtl = hasLongTtl(newest, defaultTtl);
+        hasReturned = false;
+    }
+
+    /** The time to live of its reading. */
+    long ttlMillis() {
+        return expiresAt - reading.receivedAt().toEpochMilli();
+    }
+
+    static boolean hasLongTtl(Reading reading, Duration defaultTtl) {
+        Duration ttl =
+                reading.head().ttl() == null ? defaultTtl : reading.head().ttl();
+        return ttl.compareTo(LastingReadings.SHORT_TTL) > 0
+                && ttl.toMillis() - overloadMillis(reading) > LastingReadings.SHORT_TTL.toMillis();
+    }
+
+    /** By how much a collector has lengthened the time to live of a reading, as Tocsin was overloaded. */
+    static long overloadMillis(Reading reading) {
+        return reading instanceof HealthCheck check
+                        && check.details().get(HealthCheck.OVERLOAD_MARGIN) instanceof Number seconds
+                ? Math.max(0, seconds.intValue()) * 1000L
+                : 0;
     }
 
     /** Whether its reading has other labels than at the last call. */

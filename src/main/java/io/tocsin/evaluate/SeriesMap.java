@@ -27,6 +27,7 @@ public final class SeriesMap {
     private final Map<String, Series> series = new LinkedHashMap<>();
     private final UnreadSeries packed;
     private final ExpiryWheel expiries;
+    private final LastingReadings lasting = new LastingReadings(series::get);
     private final List<String> removed = new ArrayList<>();
 
     /** Null while changes are not tracked. */
@@ -156,6 +157,7 @@ public final class SeriesMap {
         for (Series one : sorted) {
             series.put(one.key, one);
             one.use(read);
+            lasting.touch(one);
         }
     }
 
@@ -165,6 +167,7 @@ public final class SeriesMap {
     }
 
     void remove(Series one) {
+        lasting.touch(one);
         drop(one);
         removed.add(one.key);
     }
@@ -177,6 +180,7 @@ public final class SeriesMap {
 
     /** Continues a series under a key that no other has. */
     void rename(Series one, String key) {
+        lasting.touch(one);
         series.remove(one.key);
         removed.add(one.key);
         one.key = key;
@@ -185,6 +189,7 @@ public final class SeriesMap {
 
     /** Notes that a series has another reading. */
     void markChanged(Series one) {
+        lasting.touch(one);
         if (changed != null && !one.changed) {
             one.changed = true;
             changed.add(one);
@@ -262,6 +267,10 @@ public final class SeriesMap {
     /** The rows of all other series. */
     Stream<Row> packed() {
         return UnreadSeries.rows(packed.pages());
+    }
+
+    LastingReadings lasting() {
+        return lasting;
     }
 
     int size() {

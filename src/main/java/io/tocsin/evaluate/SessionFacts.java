@@ -7,8 +7,8 @@ import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.FailedNode;
 import io.tocsin.model.Head;
-import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
+import io.tocsin.model.Metric;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
@@ -72,6 +72,8 @@ final class SessionFacts {
     /** When the first session began, milliseconds since 1970. */
     private long begin;
 
+    private boolean anyReturned;
+
     SessionFacts(SessionSettings settings, Conclusions conclusions, AwaitedEvidence evidence) {
         this.settings = settings;
         this.conclusions = conclusions;
@@ -108,6 +110,7 @@ final class SessionFacts {
     void begin(Instant now) {
         begin = now.toEpochMilli();
         state.advance(now);
+        sources.kept().listenSince(now);
         if (settings.topology() != null) {
             session.insert(settings.topology());
             settings.topology().nodes().forEach(node -> sources.declare(node, now));
@@ -201,8 +204,11 @@ final class SessionFacts {
 
     /** Begins a series with a reading that an earlier session has had, as fresh until {@link #expire} says otherwise. */
     Series resume(Reading reading) {
-        Series resumed =
-                insert(reading.fresh() ? reading : reading.with(reading.head().fresh(true)));
+        return resume(
+                insert(reading.fresh() ? reading : reading.with(reading.head().fresh(true))));
+    }
+
+    private Series resume(Series resumed) {
         resumed.repeated = true;
         resumed.fresh = true;
         sources.fresh(resumed);
@@ -210,15 +216,74 @@ final class SessionFacts {
         return resumed;
     }
 
-    /** A source keeps the longest time to live that it has had, and a dead node would be reported that much later after every restart. */
-    private static long overloadMillis(Reading reading) {
-        return reading instanceof HealthCheck check
-                        && check.details().get(HealthCheck.OVERLOAD_MARGIN) instanceof Number seconds
-                ? Math.max(0, seconds.intValue()) * 1000L
-                : 0;
+    /**
+     * Begins a series with one of the {@link LastingReadings}, which keeps its age.
+     *
+     * @param isEvidence whether it is behind an open alert, which waits for its series even if the reading is too old
+     * @return null if it is too old, no rule reads it any more, or there is no room for its series
+     */
+    Series restoreLasting(Reading reading, boolean isEvidence, Instant now) {
+        series.lasting().restore(reading, Series.hasLongTtl(reading, settings.defaultTtl()));
+        boolean fresh = reading.fresh() && !isHistory(reading, now.toEpochMilli());
+        boolean tooOld =
+                !fresh && !reading.receivedAt().plus(settings.staleAfter()).isAfter(now);
+        boolean isRead = !(reading instanceof Metric metric) || read.contains(metric.name());
+        if (tooOld && !isEvidence
+                || !isRead
+                || series.get(reading.key()) != null
+                || !settings.limit().acquire()) {
+            return null;
+        }
+        Series one;
+        if (!fresh && isEvidence) {
+            one = restore(reading, now);
+        } else {
+            formerSeries.add(reading);
+            // its sources have their stored time to report, and a longer one would hide a node that dies meanwhile
+            one = insert(reading.with(reading.head().fresh(fresh)), false);
+            if (fresh) {
+                resume(one);
+            } else {
+                one.expiry = expiries.push(removalOf(one), one);
+            }
+        }
+        one.hasReturned = true;
+        anyReturned = true;
+        return one;
+    }
+
+    /**
+     * Takes the previous owner's copy of a reading that has returned from the store; false for a newer reading. Such a copy shows that
+     * there was no time in which nothing was received, so the series needs no time to report.
+     */
+    boolean takeCopy(Series returned, Reading reading) {
+        long received = reading.receivedAt().toEpochMilli();
+        boolean isOld =
+                received < begin && received <= returned.reading.receivedAt().toEpochMilli();
+        if (reading.ended() || !isOld && !reading.equals(returned.reading)) {
+            return false;
+        }
+        returned.isHandedOver = true;
+        conclusions.markKeysOf(returned.key);
+        return true;
+    }
+
+    /** Whether any of the {@link LastingReadings} has returned when the session began. */
+    boolean anyReturned() {
+        return anyReturned;
+    }
+
+    /** When the first session began, milliseconds since 1970. */
+    long begin() {
+        return begin;
     }
 
     private Series insert(Reading reading) {
+        return insert(reading, true);
+    }
+
+    /** @param tellsTtl whether its sources get its time to live, if that is longer than theirs */
+    private Series insert(Reading reading, boolean tellsTtl) {
         Series added = new Series(reading.key());
         endedUnknown.remove(added.key);
         added.take(reading, settings.defaultTtl());
@@ -226,7 +291,9 @@ final class SessionFacts {
         added.takeLabels();
         added.repeated = added.lastReport < begin;
         series.markChanged(added);
-        sources.connect(added, added.expiresAt - added.lastReport - overloadMillis(reading));
+        // a source keeps the longest time to live that it has had, and a dead node would be reported that much later
+        // after every restart
+        sources.connect(added, tellsTtl ? added.expiresAt - added.lastReport - Series.overloadMillis(reading) : 0);
         series.add(added);
         if (reading instanceof ExternalAlert alert && alert.failedNode() != null) {
             failedNodes.add(added);
@@ -274,7 +341,7 @@ final class SessionFacts {
     }
 
     /** Begins a series with a stored reading, which is not fresh. */
-    void restore(Reading reading, Instant now) {
+    Series restore(Reading reading, Instant now) {
         formerSeries.add(reading);
         Series restored = insert(reading.with(reading.head().fresh(false)));
         // readings are stored when an alert changes, their sources more often
@@ -288,8 +355,10 @@ final class SessionFacts {
         if (reading.head().node() == null || reading.head().isQueried()) {
             restored.lastReport = Math.max(restored.lastReport, now.toEpochMilli());
         }
+        restored.keptUntil = sources.kept().timeToReportEnds(restored.ttlMillis());
         sources.startGrace(restored, now);
         restored.expiry = expiries.push(removalOf(restored), restored);
+        return restored;
     }
 
     /** When a series is removed if it does not report again. */
@@ -306,7 +375,12 @@ final class SessionFacts {
         long last = one.node != null && !one.fresh && conclusions.keepsCriticalAlertOpen(one.key)
                 ? Math.max(one.lastReport, one.node.lastSeen)
                 : one.lastReport;
-        return sources.kept().start(one.key, last);
+        if (one.hasReturned && !one.isHandedOver && !one.fresh && conclusions.misses(one.key)) {
+            // the alert waits until its source has had its time to report, and must not lapse before
+            last = Math.max(last, begin + one.ttlMillis());
+        }
+        long staleAfter = settings.staleAfter().toMillis();
+        return sources.kept().start(one.key, Math.max(last, one.keptUntil - staleAfter));
     }
 
     /** Replaces a reading that is not fresh by a newer one that is not either. */
@@ -323,6 +397,10 @@ final class SessionFacts {
         long before = one.expiresAt;
         Series.Evidence evidence = one.evidence;
         one.repeated = true;
+        if (one.hasReturned) {
+            formerSeries.remove(one.key);
+            conclusions.markKeysOf(one.key);
+        }
         if (reading instanceof ExternalAlert alert) {
             take(one, alert);
         } else {

@@ -34,6 +34,9 @@ import org.kie.api.runtime.KieSession;
  * or the number of observers changes.
  */
 public final class SourceTable {
+    /** An alert about very many nodes follows them some seconds late. */
+    private static final long GIVEN_UP_MILLIS = 10_000;
+
     private final SessionSettings settings;
     private final ExpiryWheel expiries;
     private final Map<String, SourceState> sources = new LinkedHashMap<>();
@@ -44,6 +47,9 @@ public final class SourceTable {
 
     /** Transient nodes that were silent for long enough since the last {@link #drainGone}. */
     private final Set<String> gone = new LinkedHashSet<>();
+
+    /** When a node was last removed as nothing was heard from it for {@code stale_after}, milliseconds since 1970. */
+    private long givenUpAt = Long.MIN_VALUE;
 
     /** One node by its name in lower case. */
     private final Map<String, String> byLowerCase = new HashMap<>();
@@ -700,6 +706,7 @@ public final class SourceTable {
                 removed.add(source.check == null ? source.node : source.node + "/" + source.check);
             }
             if (source.check == null) {
+                noteIfGivenUp(source);
                 silentNodes.forget(source);
                 names.remove(source.node);
                 labels.remove(source.node);
@@ -709,6 +716,18 @@ public final class SourceTable {
             }
             countObservers(source.node, -source.representedObservers());
         }
+    }
+
+    private void noteIfGivenUp(SourceState node) {
+        long now = session.getSessionClock().getCurrentTime();
+        if (node.lastSeen + settings.staleAfter().toMillis() <= now) {
+            givenUpAt = now;
+        }
+    }
+
+    /** Whether a node has just been removed as nothing was heard from it for {@code stale_after}. */
+    public boolean hasJustGivenUpANode() {
+        return session.getSessionClock().getCurrentTime() < givenUpAt + GIVEN_UP_MILLIS;
     }
 
     private void forgetCase(String node) {

@@ -191,6 +191,13 @@ final class StandingFindings {
         return keysBySeries.get(series);
     }
 
+    /** See {@link Conclusions#misses}. */
+    boolean misses(String series) {
+        return keysOf(series).stream()
+                .flatMap(key -> findings.get(key).stream())
+                .anyMatch(one -> one.isOn(series) && rules.asksForStaleReadings(one.rule.name()));
+    }
+
     /** See {@link Conclusions#keepsCriticalAlertOpen}. */
     boolean keepsCriticalAlertOpen(String series) {
         return keysOf(series).stream()

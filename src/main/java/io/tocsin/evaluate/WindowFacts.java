@@ -224,7 +224,12 @@ final class WindowFacts {
         }
     }
 
-    /** @param reloaded whether the reading is no news, and only the rules have changed */
+    /** Takes a fresh reading that has returned from the store. Totals of the present get it, and no period counts it again. */
+    void addReturned(Series series) {
+        eachMetric(series, metric -> add(metric, series, true));
+    }
+
+    /** @param reloaded whether the reading is no news, as the rules have changed or it has returned from the store */
     private void add(NamedMetric metric, Series series, boolean reloaded) {
         Course course = metric.courses().computeIfAbsent(series.key, key -> new Course(metric.name(), key));
         Reading reading = series.reading;

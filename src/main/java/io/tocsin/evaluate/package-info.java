@@ -11,6 +11,7 @@
  *   <li>{@link TrendWindow} computes the mean, deviation and slope of a trend.
  *   <li>{@link StateBlocks} divides the state that outlasts a restart into blocks, and {@link Savable} is one piece of
  *       it.
+ *   <li>{@link LastingReadings} decides which readings outlast a restart.
  *   <li>{@link WindowFacts} keeps windows and totals in {@link Buckets}, and {@link WindowEvidence} says when the end of
  *       a finding on them is evidence.
  *   <li>{@link TimeOfDayFact}, {@link RecurrenceFacts} and {@link SilentNodeFacts} compute the facts of these names.

@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.evaluate.LastingReadings;
 import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.RuleSession;
@@ -79,6 +80,9 @@ public final class ClusterMonitor implements AutoCloseable {
     private Instant sourcesStoredAt;
     private Instant catchesUpUntil = Instant.MIN;
     private boolean expiryEnabled = true;
+
+    /** Whether no later step will follow, so that nothing can wait for one. */
+    private boolean closing;
 
     /** Restores a cluster whose rules have not changed since it was stored. */
     public ClusterMonitor(RuleSet rules, MonitorSettings settings, ClusterSnapshot restored, Instant now) {
@@ -284,6 +288,7 @@ public final class ClusterMonitor implements AutoCloseable {
         parts.recoveries.succeed(former.parts.recoveries, by);
         expiryEnabled = former.expiryEnabled;
         session.state().markAllChanged();
+        session.lasting().succeed(former.session.lasting());
     }
 
     /** Runs a valid command, after every deadline that was due before it. */
@@ -368,9 +373,15 @@ public final class ClusterMonitor implements AutoCloseable {
         parts.recoveries.useActions(changed.recovery());
     }
 
-    /** Has the present figures of open alerts stored with the next step; call it before the monitor closes for good. */
+    /** Has the present figures of open alerts, and all readings that wait, stored with the next step; call it before the monitor closes for good. */
     public void storeFigures() {
         alerts.storeFigures();
+        closing = true;
+    }
+
+    /** Whether readings wait for a step that stores them, as the store was unavailable when they came. */
+    public boolean hasUnstoredReadings() {
+        return session.lasting().hasChanges();
     }
 
     /** Has the trends, windows and totals under the alerts of a step saved first; whether there is anything to save. */
@@ -407,7 +418,7 @@ public final class ClusterMonitor implements AutoCloseable {
      * Returns everything that was decided since the last call.
      *
      * @param storeWorks whether the store is available. If not, a later call has those changes stored that can wait: when each
-     *     source reported, once a minute, and {@link AlertRegistry#forgetLifeNumbers}
+     *     source reported, once a minute, the {@link LastingReadings}, and {@link AlertRegistry#forgetLifeNumbers}
      */
     public Step drain(boolean storeWorks) {
         parts.late.drainPast();
@@ -423,7 +434,8 @@ public final class ClusterMonitor implements AutoCloseable {
                         now,
                         drainSources(storeWorks),
                         session.sources().drainRemoved(),
-                        session.series().drainRemoved());
+                        session.series().drainRemoved(),
+                        storeWorks || closing ? session.lasting().drain() : LastingReadings.Changes.NONE);
     }
 
     private List<SeenSource> drainSources(boolean storesReports) {

@@ -14,9 +14,11 @@ import io.tocsin.monitor.readings.ClockFindings;
 import io.tocsin.store.ClusterSnapshot;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** Brings what is stored of a cluster back into a new monitor: first its sources, then the readings behind its alerts, then the alerts. */
+/** Brings what is stored of a cluster back into a new monitor: first its sources, then its readings, then the alerts. */
 final class MonitorRestore {
     private final RuleSession session;
     private final ClusterSnapshot restored;
@@ -46,10 +48,20 @@ final class MonitorRestore {
                 .forEach(alert -> session.restoreSilentNodes(alert.subject()));
     }
 
-    /** Restores the readings behind the open alerts as not fresh; returns who has sent those of other systems. */
+    /**
+     * Restores the readings that last with their own age, and the others behind the open alerts as not fresh. Returns who has sent those
+     * of other systems.
+     */
     AlertSenders readings() {
         AlertSenders senders = new AlertSenders(session.lookup(), now);
-        for (Reading reading : AlertEvidence.latestReadings(restored.open())) {
+        List<Reading> behindAlerts = AlertEvidence.latestReadings(restored.open());
+        Set<String> evidence = behindAlerts.stream().map(Reading::key).collect(Collectors.toSet());
+        for (Reading reading : restored.readings()) {
+            if (session.restoreLasting(reading, evidence.contains(reading.key()))) {
+                senders.restore(reading);
+            }
+        }
+        for (Reading reading : behindAlerts) {
             session.restore(reading, now);
             senders.restore(reading);
         }
@@ -122,6 +134,7 @@ final class MonitorRestore {
                         stored.lifeFloor(),
                         stored.unreported())
                 .withInterrupted(stored.interrupted())
-                .withChanges(stored.changes());
+                .withChanges(stored.changes())
+                .withReadings(stored.readings());
     }
 }

@@ -37,6 +37,7 @@ final class MovedInstants {
      */
     static ClusterSnapshot notInFuture(ClusterSnapshot restored, Instant now) {
         boolean any = restored.sources().stream().anyMatch(one -> one.lastSeen().isAfter(now))
+                || restored.readings().stream().anyMatch(one -> one.receivedAt().isAfter(now))
                 || Stream.concat(restored.open().stream(), restored.interrupted().stream())
                         .anyMatch(life -> life.alert().updatedAt().isAfter(now));
         return any ? new MovedInstants(Duration.ZERO, now).replace(restored) : restored;
@@ -89,7 +90,8 @@ final class MovedInstants {
                         restored.interrupted().stream().map(this::replace).toList())
                 .withChanges(restored.changes().stream()
                         .map(one -> one.movedTo(replace(one.at())))
-                        .toList());
+                        .toList())
+                .withReadings(restored.readings().stream().map(this::replace).toList());
     }
 
     private Life replace(Life life) {

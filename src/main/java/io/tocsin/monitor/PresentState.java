@@ -31,7 +31,7 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
                 new ArrayList<>(monitor.session().readings()));
     }
 
-    /** The alerts and sources of a monitor. */
+    /** The alerts, sources and lasting readings of a monitor. */
     public static ClusterSnapshot snapshot(ClusterMonitor monitor) {
         List<Life> open = monitor.registry().openLives().stream()
                 .sorted(Life.OLDEST_FIRST)
@@ -51,7 +51,8 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
                         monitor.registry().lifeFloor(),
                         monitor.parts().notifications.unreportedLives())
                 .withInterrupted(continuable(monitor))
-                .withChanges(monitor.parts().changes.all());
+                .withChanges(monitor.parts().changes.all())
+                .withReadings(monitor.session().lasting().all());
     }
 
     /** As {@link ClusterSnapshot#interrupted}. */

@@ -61,6 +61,11 @@ final class ClusterSnapshotJson {
                         "changes",
                         new JsonArray(
                                 snapshot.changes().stream().map(Change::encode).toList()))
+                .put(
+                        "readings",
+                        new JsonArray(snapshot.readings().stream()
+                                .map(one -> lifeJson.telemetry(Redaction.telemetry(one)))
+                                .toList()))
                 .put("lives", lives)
                 .put("life_floor", snapshot.lifeFloor())
                 .put("sources", sources)
@@ -114,6 +119,9 @@ final class ClusterSnapshotJson {
                 .withInterrupted(decodeLives(json.getJsonArray("interrupted", new JsonArray())))
                 .withChanges(json.getJsonArray("changes", new JsonArray()).stream()
                         .map(one -> Change.decode(((JsonObject) one).getMap()))
+                        .toList())
+                .withReadings(json.getJsonArray("readings", new JsonArray()).stream()
+                        .map(one -> (Reading) lifeJson.telemetry((String) one))
                         .toList());
     }
 

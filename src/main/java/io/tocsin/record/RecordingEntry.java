@@ -79,6 +79,7 @@ public sealed interface RecordingEntry {
                     + snapshot.open().size() * 8
                     + snapshot.sources().size()
                     + snapshot.lives().size()
+                    + snapshot.readings().size()
                     + snapshot.state().size() * 8
                     // the monitor holds most of them anyway
                     + readings().size() / 16;

@@ -170,7 +170,8 @@ final class AlertScope {
                 own(all.unreported().stream()),
                 StateBlocks.ofNodes(all.state(), nodes, metrics),
                 own(all.interrupted().stream()),
-                all.changes().stream().filter(one -> hasNode(one.node())).toList());
+                all.changes().stream().filter(one -> hasNode(one.node())).toList(),
+                all.readings().stream().filter(this::includes).toList());
     }
 
     private List<Life> own(Stream<Life> lives) {

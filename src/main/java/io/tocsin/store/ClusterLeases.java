@@ -106,6 +106,7 @@ final class ClusterLeases {
     private long take(Connection c, String cluster, LeaseClaims.Permit permit) throws SQLException {
         long epoch = claims.take(c, CLUSTER, cluster, permit);
         SeriesStates.claim(c, cluster);
+        ReadingRows.claim(c, cluster);
         return epoch;
     }
 
@@ -151,6 +152,7 @@ final class ClusterLeases {
         List<StoredLife> maybeChanges = StatementBatch.query(c, MAYBE_CHANGES, StoredLife::new, cluster, recent);
         List<StoredLife> unreported = StatementBatch.query(c, UNREPORTED, StoredLife::new, cluster);
         Map<Integer, byte[]> state = SeriesStates.read(c, cluster);
+        List<ReadingRows.Row> readings = ReadingRows.read(c, cluster);
         return () -> {
             List<Life> openLives =
                     open.stream().map(rows::life).sorted(Life.OLDEST_FIRST).toList();
@@ -178,7 +180,8 @@ final class ClusterLeases {
                             .toList(),
                     state,
                     interrupted(endedLast),
-                    changes(maybeChanges, endedLast));
+                    changes(maybeChanges, endedLast),
+                    ReadingRows.decode(cluster, readings));
         };
     }
 

@@ -2,6 +2,7 @@ package io.tocsin.store;
 
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
+import io.tocsin.model.Reading;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -12,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Makes the stored alerts and sources of a cluster equal to those that its owner holds; see {@link Store#storeAgain}. */
+/** Makes the stored alerts, sources and readings of a cluster equal to those that its owner holds; see {@link Store#storeAgain}. */
 final class ClusterRewrite {
     /** Alerts that are encoded between two statements, as the server ends a transaction that is idle for a second. */
     private static final int SLICE = 200;
@@ -82,6 +83,7 @@ final class ClusterRewrite {
                             0));
         }
         writeSourcesAndNumbers(connection);
+        writeReadings(connection);
         return true;
     }
 
@@ -120,6 +122,13 @@ final class ClusterRewrite {
         writes.lives.putAll(held.lives());
         writes.lifeFloors.put(cluster, held.lifeFloor());
         writer.write(connection, writes);
+    }
+
+    private void writeReadings(Connection connection) throws SQLException {
+        ReadingRows.beginAnew(connection, cluster);
+        Map<CoalescedWrites.SeriesName, Reading> readings = new HashMap<>();
+        held.readings().forEach(one -> readings.put(new CoalescedWrites.SeriesName(cluster, one.key()), one));
+        ReadingRows.write(connection, readings);
     }
 
     private void write(Connection connection, Transaction transaction) throws SQLException {

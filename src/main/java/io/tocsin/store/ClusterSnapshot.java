@@ -3,6 +3,7 @@ package io.tocsin.store;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Change;
 import io.tocsin.model.Life;
+import io.tocsin.model.Reading;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import java.util.Map;
  * @param interrupted resolved alerts that a return may continue: those whose escalation may wait for it, and those of the latest
  *     {@link #MAX_OUTAGES} outages. Of several with one key, the latest counts
  * @param changes the changes of nodes whose alerts ended at most {@link #RECENT} before the newest end; may have open ones too
+ * @param readings the newest reading of each series that outlasts a restart by its long time to live; some may be too old by now
  */
 public record ClusterSnapshot(
         long epoch,
@@ -39,7 +41,8 @@ public record ClusterSnapshot(
         List<Life> unreported,
         Map<Integer, byte[]> state,
         List<Life> interrupted,
-        List<Change> changes) {
+        List<Change> changes,
+        List<Reading> readings) {
     /** How far before the newest end {@link #fired} and {@link #recovered} go back. */
     public static final Duration RECENT = Duration.ofHours(1);
 
@@ -57,6 +60,37 @@ public record ClusterSnapshot(
         state = Map.copyOf(state);
         interrupted = List.copyOf(interrupted);
         changes = List.copyOf(changes);
+        readings = List.copyOf(readings);
+    }
+
+    /** Without readings. */
+    public ClusterSnapshot(
+            long epoch,
+            List<Life> open,
+            Map<AlertKey, Long> lives,
+            List<SeenSource> sources,
+            List<Fired> fired,
+            List<Life> muted,
+            List<Life> recovered,
+            long lifeFloor,
+            List<Life> unreported,
+            Map<Integer, byte[]> state,
+            List<Life> interrupted,
+            List<Change> changes) {
+        this(
+                epoch,
+                open,
+                lives,
+                sources,
+                fired,
+                muted,
+                recovered,
+                lifeFloor,
+                unreported,
+                state,
+                interrupted,
+                changes,
+                List.of());
     }
 
     /** Without changes. */
@@ -130,13 +164,26 @@ public record ClusterSnapshot(
                 unreported,
                 other,
                 interrupted,
-                changes);
+                changes,
+                readings);
     }
 
     /** The same with other interrupted escalations. */
     public ClusterSnapshot withInterrupted(List<Life> others) {
         return new ClusterSnapshot(
-                epoch, open, lives, sources, fired, muted, recovered, lifeFloor, unreported, state, others, changes);
+                epoch,
+                open,
+                lives,
+                sources,
+                fired,
+                muted,
+                recovered,
+                lifeFloor,
+                unreported,
+                state,
+                others,
+                changes,
+                readings);
     }
 
     /** The same with other changes. */
@@ -153,6 +200,25 @@ public record ClusterSnapshot(
                 unreported,
                 state,
                 interrupted,
+                others,
+                readings);
+    }
+
+    /** The same with other readings. */
+    public ClusterSnapshot withReadings(List<Reading> others) {
+        return new ClusterSnapshot(
+                epoch,
+                open,
+                lives,
+                sources,
+                fired,
+                muted,
+                recovered,
+                lifeFloor,
+                unreported,
+                state,
+                interrupted,
+                changes,
                 others);
     }
 

@@ -96,6 +96,7 @@ final class CoalescedWriter {
         lives(connection, writes);
         notifications(connection, writes, documents);
         sources(connection, writes);
+        ReadingRows.write(connection, writes.readings);
         diagnostics(connection, writes);
     }
 

@@ -5,6 +5,7 @@ import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
+import io.tocsin.model.Reading;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Transition;
@@ -32,6 +33,9 @@ final class CoalescedWrites {
     /** The value is null for a source that is deleted. */
     final Map<SourceName, SeenSource> sources = new LinkedHashMap<>();
 
+    /** The value is null for a reading that is deleted. */
+    final Map<SeriesName, Reading> readings = new LinkedHashMap<>();
+
     /** When each node was forgotten last. */
     final Map<SourceName, Instant> forgotten = new LinkedHashMap<>();
 
@@ -55,6 +59,12 @@ final class CoalescedWrites {
         }
         for (String gone : transaction.gone()) {
             sources.put(new SourceName(transaction.cluster(), gone), null);
+        }
+        for (Reading reading : transaction.readings()) {
+            readings.put(new SeriesName(transaction.cluster(), reading.key()), reading);
+        }
+        for (String gone : transaction.goneSeries()) {
+            readings.put(new SeriesName(transaction.cluster(), gone), null);
         }
         for (String node : transaction.forgotten()) {
             forgotten.put(new SourceName(transaction.cluster(), node), transaction.at());
@@ -131,6 +141,8 @@ final class CoalescedWrites {
     record Numbered(Transition transition, long seq) {}
 
     record SourceName(String cluster, String name) {}
+
+    record SeriesName(String cluster, String key) {}
 
     record Diagnostic(String cluster, long epoch, Instant at, Telemetry telemetry) {}
 }

@@ -1,6 +1,7 @@
 package io.tocsin.store;
 
 import io.tocsin.model.Notification;
+import io.tocsin.model.Reading;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Transition;
 import io.tocsin.store.WriteRequest.Commit;
@@ -60,6 +61,15 @@ final class JoinedCommits {
             gone.remove(source.name());
         });
         gone.addAll(after.gone());
+        Map<String, Reading> readings = new LinkedHashMap<>();
+        Set<String> goneSeries = new HashSet<>(before.goneSeries());
+        before.readings().forEach(reading -> readings.put(reading.key(), reading));
+        after.readings().forEach(reading -> {
+            readings.put(reading.key(), reading);
+            goneSeries.remove(reading.key());
+        });
+        after.goneSeries().forEach(readings::remove);
+        goneSeries.addAll(after.goneSeries());
         Transaction both = new Transaction(
                 before.cluster(),
                 before.epoch(),
@@ -70,7 +80,9 @@ final class JoinedCommits {
                 List.copyOf(gone),
                 before.diagnostics(),
                 before.forgotten(),
-                Math.max(before.lifeFloor(), after.lifeFloor()));
+                Math.max(before.lifeFloor(), after.lifeFloor()),
+                List.copyOf(readings.values()),
+                List.copyOf(goneSeries));
         Runnable degraded = published
                 ? first.degraded()
                 : () -> {

@@ -47,7 +47,7 @@ final class RecentWrites {
 
     /**
      * Keeps the fired alerts and the notifications of a commit. Their revisions make it safe to write them after those of a later
-     * owner. That is not so for sources and pending alerts, which {@link ClusterRewrite} stores instead.
+     * owner. That is not so for sources, readings and pending alerts, which {@link ClusterRewrite} stores instead.
      */
     void add(long count, WriteRequest.Commit commit) {
         Transaction all = commit.transaction();

@@ -75,7 +75,8 @@ final class Schema {
             "V27__rule_language.sql 665591629",
             "V28__kept_alerts.sql -119545190",
             "V29__probe_history.sql 1058557077",
-            "V30__ended_outages.sql 2093178940");
+            "V30__ended_outages.sql 2093178940",
+            "V31__lasting_readings.sql -209675531");
 
     /** The version of the newest script. */
     static final int VERSION = SCRIPTS.size();

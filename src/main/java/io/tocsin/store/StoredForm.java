@@ -1,9 +1,11 @@
 package io.tocsin.store;
 
 import io.tocsin.bus.LabelsJson;
+import io.tocsin.bus.LifeJson;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Change;
 import io.tocsin.model.Life;
+import io.tocsin.model.Reading;
 import io.tocsin.model.SeenSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -17,6 +19,7 @@ import java.util.stream.Collectors;
  */
 public final class StoredForm {
     private static final PackedLife PACKED = new PackedLife();
+    private static final LifeJson JSON = new LifeJson();
 
     private StoredForm() {}
 
@@ -35,7 +38,10 @@ public final class StoredForm {
                 lives(written.unreported()),
                 written.state(),
                 lives(written.interrupted()),
-                written.changes().stream().map(StoredForm::change).toList());
+                written.changes().stream().map(StoredForm::change).toList(),
+                written.readings().stream()
+                        .map(one -> (Reading) JSON.telemetry(JSON.telemetry(one)))
+                        .toList());
     }
 
     private static List<Life> lives(List<Life> lives) {

@@ -2,6 +2,7 @@ package io.tocsin.store;
 
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
+import io.tocsin.model.Reading;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Transition;
@@ -21,6 +22,8 @@ import java.util.List;
  * @param diagnostics traces, analyses and snapshots for the history
  * @param forgotten nodes that are gone for good: what fired about them until then is no recurrence for a later alert
  * @param lifeFloor the cluster's {@link ClusterSnapshot#lifeFloor} from now on; 0 if it is unchanged
+ * @param readings new or changed {@link ClusterSnapshot#readings}, one for each series
+ * @param goneSeries keys of other series, whose stored readings are deleted
  */
 public record Transaction(
         String cluster,
@@ -32,7 +35,9 @@ public record Transaction(
         List<String> gone,
         List<Telemetry> diagnostics,
         List<String> forgotten,
-        long lifeFloor) {
+        long lifeFloor,
+        List<Reading> readings,
+        List<String> goneSeries) {
     public Transaction {
         changes = List.copyOf(changes);
         notifications = List.copyOf(notifications);
@@ -40,6 +45,35 @@ public record Transaction(
         gone = List.copyOf(gone);
         diagnostics = List.copyOf(diagnostics);
         forgotten = List.copyOf(forgotten);
+        readings = List.copyOf(readings);
+        goneSeries = List.copyOf(goneSeries);
+    }
+
+    /** One that leaves the stored readings as they are. */
+    public Transaction(
+            String cluster,
+            long epoch,
+            Instant at,
+            List<Change> changes,
+            List<Notification> notifications,
+            List<SeenSource> sources,
+            List<String> gone,
+            List<Telemetry> diagnostics,
+            List<String> forgotten,
+            long lifeFloor) {
+        this(
+                cluster,
+                epoch,
+                at,
+                changes,
+                notifications,
+                sources,
+                gone,
+                diagnostics,
+                forgotten,
+                lifeFloor,
+                List.of(),
+                List.of());
     }
 
     /** Whether there is nothing to write. */
@@ -50,7 +84,9 @@ public record Transaction(
                 && gone.isEmpty()
                 && diagnostics.isEmpty()
                 && forgotten.isEmpty()
-                && lifeFloor == 0;
+                && lifeFloor == 0
+                && readings.isEmpty()
+                && goneSeries.isEmpty();
     }
 
     /**

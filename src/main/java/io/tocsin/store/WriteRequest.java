@@ -50,6 +50,8 @@ sealed interface WriteRequest {
             return rows
                     + transaction.sources().size()
                     + transaction.gone().size()
+                    + transaction.readings().size()
+                    + transaction.goneSeries().size()
                     + transaction.diagnostics().size();
         }
     }

@@ -14,6 +14,7 @@
  *   <li>{@link CoalescedWriter} has the SQL that writes a step, and {@link GroupWriter} checks its epoch.
  *       {@link LeaseClaims} grants a claim.
  *   <li>{@link PackedLife} is the stored form of an alert, and {@link SeriesStates} stores trends and windows.
+ *       {@link ReadingRows} has the readings with a long time to live.
  *   <li>{@link SqlHistory} lists and filters alerts, {@link SqlStats} computes statistics, and {@link SqlAudit} keeps
  *       the audit log.
  *   <li>{@link io.tocsin.store.kept.NoteStore} keeps the notes on alerts, and their verdicts.

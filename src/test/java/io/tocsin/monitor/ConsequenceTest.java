@@ -417,7 +417,7 @@ class ConsequenceTest extends SharedRulesFixture {
         fixture.advance(70);
         assertThat(suppression("component")).isEqualTo("consequence of node_failure n1");
         assertThat(sent()).containsExactly("FIRED node_failure");
-        assertThat(fixture.kinds("component")).containsExactly("FIRED", "ROUTED", "ROUTED", "STALE");
+        assertThat(fixture.kinds("component")).containsExactly("FIRED", "ROUTED", "ROUTED");
     }
 
     @Test

@@ -186,15 +186,16 @@ class RecorderTest {
     @Test
     void recordedEntriesAreReadBackUnchanged() throws IOException {
         ClusterSnapshot stored = new ClusterSnapshot(
-                7,
-                List.of(),
-                Map.of(new AlertKey("east", "memory_usage", "n1"), 3L),
-                List.of(new SeenSource("n1", "http", T0, true, 30_000, 0)),
-                List.of(),
-                List.of(),
-                List.of(),
-                0,
-                List.of());
+                        7,
+                        List.of(),
+                        Map.of(new AlertKey("east", "memory_usage", "n1"), 3L),
+                        List.of(new SeenSource("n1", "http", T0, true, 30_000, 0)),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        0,
+                        List.of())
+                .withReadings(List.of(new Metric(Head.of("east", "n1", T0, Duration.ofHours(2)), "deploying", 1)));
         RecordingEntry[] entries = {
             new RecordingEntry.Opened(
                     0, T0, "east", "abc", stored, false, Map.of("abc rule", "rule \"x\" when then end")),

@@ -12,9 +12,12 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Head;
 import io.tocsin.model.Life;
+import io.tocsin.model.Metric;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.model.Reading;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -23,6 +26,7 @@ import java.sql.Statement;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
@@ -132,6 +136,41 @@ class LeaseTakeoverTest {
         b.claim("main");
         done(a.store.release("main"));
         assertThatThrownBy(() -> a.claim("main")).isInstanceOf(LeaseHeldException.class);
+    }
+
+    private Reading storeFlag() {
+        Reading flag = new Metric(Head.of("main", "n1", SampleTransactions.T0, Duration.ofHours(2)), "deploying", 1);
+        done(a.store.commit(SampleTransactions.readings("main", a.claim("main"), List.of(flag), List.of())));
+        return flag;
+    }
+
+    @Test
+    void readingsAreDiscardedAfterAnOwnerThatDoesNotStoreThem() throws SQLException {
+        Reading flag = storeFlag();
+        assertThat(a.store.claim("main").readings()).containsExactly(flag);
+
+        // all that the claim of such a version changes
+        execute("UPDATE owner SET epoch = epoch + 1");
+
+        assertThat(a.store.claim("main").readings()).isEmpty();
+    }
+
+    @Test
+    void damagedReadingDoesNotKeepAClusterFromBeingClaimed() throws SQLException {
+        Reading flag = storeFlag();
+        execute("INSERT INTO lasting_reading (cluster, series, document) VALUES ('main', 'x', '{')");
+
+        assertThat(a.store.claim("main").readings()).containsExactly(flag);
+    }
+
+    @Test
+    void ownerReplacesTheReadingsWhenItStoresAllAgain() {
+        Reading quota = new Metric(storeFlag().head().labelled(Map.of()), "quota", 5);
+        ClusterSnapshot held = a.store.claim("main").withReadings(List.of(quota));
+
+        done(a.store.storeAgain("main", held, stored -> SampleTransactions.of("main", held.epoch())));
+
+        assertThat(a.store.claim("main").readings()).containsExactly(quota);
     }
 
     @Test

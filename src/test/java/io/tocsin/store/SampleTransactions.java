@@ -10,6 +10,7 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.model.Reading;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.SeenSource;
@@ -133,5 +134,11 @@ final class SampleTransactions {
         } catch (InterruptedException | TimeoutException fault) {
             throw new AssertionError(fault);
         }
+    }
+
+    /** A step that only changes the stored readings. */
+    static Transaction readings(String cluster, long epoch, List<Reading> stored, List<String> gone) {
+        return new Transaction(
+                cluster, epoch, T0, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 0, stored, gone);
     }
 }

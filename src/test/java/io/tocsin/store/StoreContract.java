@@ -25,9 +25,11 @@ import io.tocsin.model.Episode;
 import io.tocsin.model.Head;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
+import io.tocsin.model.Metric;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.OutageResponse;
+import io.tocsin.model.Reading;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.RuleInfo;
@@ -35,6 +37,7 @@ import io.tocsin.model.RuleRef;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
+import io.tocsin.model.Sha256;
 import io.tocsin.model.Silence;
 import io.tocsin.model.StateHistory;
 import io.tocsin.model.SystemState;
@@ -131,6 +134,27 @@ abstract class StoreContract {
         blocks.put(2, new byte[] {7});
         assertThat(store.claim("main").state()).containsExactlyInAnyOrderEntriesOf(blocks);
         assertThat(store.claim("other").state()).isEmpty();
+    }
+
+    @Test
+    void readingsAreReplacedAndDeletedBySeriesAndRestoredWithTheClaim() {
+        long epoch = store.claim("main").epoch();
+        // as long as a key can be
+        Map<String, String> labels = new HashMap<>();
+        IntStream.range(0, 20)
+                .forEach(number ->
+                        labels.put("label" + number, Sha256.hex("" + number).repeat(3)));
+        Head head =
+                Head.of("main", "n1", T0, Duration.ofHours(2)).labelled(labels).describedBy(Map.of("version", "7"));
+        Reading flag = new Metric(head, "deploying", 1);
+        Reading quota = new Metric(head, "quota", 100);
+        Reading raised = new Metric(head, "quota", 200);
+        done(store.commit(SampleTransactions.readings("main", epoch, List.of(flag, quota), List.of())));
+        done(store.commit(SampleTransactions.readings("main", epoch, List.of(raised), List.of(flag.key()))));
+
+        assertThat(store.claim("main").readings()).containsExactly(raised);
+        assertThat(store.claim("main").readings()).containsExactly(raised);
+        assertThat(store.claim("other").readings()).isEmpty();
     }
 
     @Test

@@ -54,6 +54,8 @@ final class Version7 {
             "DROP TABLE probe_recent",
             "DROP TABLE probe_day",
             "DROP INDEX alert_ended_outages",
+            "DROP TABLE lasting_reading",
+            "ALTER TABLE owner DROP COLUMN readings_epoch",
             "DELETE FROM schema_history WHERE installed_rank > 7");
 
     private Version7() {}

@@ -28,7 +28,8 @@ final class ExceptionCheck {
             "rule_quarantined",
             "rules_rejected",
             "similar_nodes",
-            "window_limit");
+            "window_limit",
+            "reading_limit");
 
     private final List<ExceptionRow> rows;
     private final Map<String, List<RaisedAlert>> raised;

@@ -49,6 +49,7 @@ public final class AlertEvidence {
 
     private final RuleSession session;
     private final SessionSettings settings;
+    private final Instant startedAt;
 
     /** When the cluster was restored, or the last pause ended that outlasted readings. */
     private Instant restoredAt;
@@ -71,6 +72,7 @@ public final class AlertEvidence {
         this.rules = rules;
         this.session = session;
         this.settings = settings;
+        this.startedAt = session.now();
         this.restoredAt = restoredAt;
     }
 
@@ -158,7 +160,7 @@ public final class AlertEvidence {
 
     /** The findings of a key. */
     public List<Standing> standing(AlertKey key) {
-        return standing(key, null);
+        return withTimeToReport(standing(key, null), null);
     }
 
     /** The findings of an alert, with the holds that count in its present state. */
@@ -166,11 +168,56 @@ public final class AlertEvidence {
         Alert alert = life.alert();
         boolean hasFired = alert.state() != AlertState.PENDING
                 && !life.tracking().history().flapsAndIsClear();
-        return hasFired
+        List<Standing> found = hasFired
                 ? standing(alert.key(), alert.severity())
-                : standing(alert.key()).stream()
+                : standing(alert.key(), null).stream()
                         .map(one -> withTimeToArrive(one, life))
                         .toList();
+        return withTimeToReport(found, life);
+    }
+
+    /**
+     * Lengthens the holds of the findings that {@linkplain FactLookup#inDoubtUntil a restart alone may have caused}.
+     *
+     * @param life null if their key has no alert yet
+     */
+    private List<Standing> withTimeToReport(List<Standing> found, Life life) {
+        return session.lookup().anyReturned()
+                ? found.stream().map(one -> withTimeToReport(one, life)).toList()
+                : found;
+    }
+
+    private Standing withTimeToReport(Standing one, Life life) {
+        Instant until = life == null || raises(life.alert(), one)
+                ? session.lookup()
+                        .inDoubtUntil(one, rules.asksForStaleReadings(one.rule().name()))
+                : null;
+        if (until == null) {
+            return one;
+        }
+        Duration hold = one.finding().holdFor();
+        Instant since = life == null ? session.now() : holdBegin(one, life);
+        // a finding from before the stop is not in doubt, unless it was already after an earlier restart
+        boolean isCertain = since.isBefore(startedAt)
+                && life != null
+                && life.because().stream()
+                        .noneMatch(because ->
+                                because.rule().name().equals(one.rule().name())
+                                        && because.holdFor().compareTo(hold) > 0);
+        return isCertain || !since.plus(hold).isBefore(until) ? one : withHold(one, Duration.between(since, until));
+    }
+
+    private Instant holdBegin(Standing one, Life life) {
+        return life.tracking().holds().stream()
+                .filter(running -> running.rule().equals(one.rule().name())
+                        && running.severity() == one.finding().severity())
+                .map(running -> running.since())
+                .findFirst()
+                .orElseGet(session::now);
+    }
+
+    private static Standing withHold(Standing one, Duration hold) {
+        return new Standing(one.finding().holdFor(hold), one.rule(), one.facts(), one.omitted(), one.counted());
     }
 
     /**
@@ -188,9 +235,7 @@ public final class AlertEvidence {
                 .map(running -> running.since())
                 .filter(since -> since.isBefore(restoredAt) && since.plus(hold).isBefore(heardBy))
                 .findFirst()
-                .map(since -> one.finding()
-                        .holdFor(Duration.between(since, restoredAt).plus(hold)))
-                .map(longer -> new Standing(longer, one.rule(), one.facts(), one.omitted(), one.counted()))
+                .map(since -> withHold(one, Duration.between(since, restoredAt).plus(hold)))
                 .orElse(one);
     }
 
@@ -248,12 +293,22 @@ public final class AlertEvidence {
         Boolean fresh = standing.isEmpty() && onlyLackCoverage(lost) ? Boolean.TRUE : fresh(standing);
         Instant limit = staleDeadline(life, standing);
         boolean expired = limit != null && !limit.isAfter(now)
-                || standing.isEmpty() && lost.isEmpty() && evidence.expired(life, now);
+                || standing.isEmpty() && lost.isEmpty() && evidence.expired(life, now)
+                || standing.isEmpty() && endsForWantOfNodes(life, cause);
         Signal.Outcome outcome = standing.isEmpty() && lost.isEmpty()
                 ? new Signal.Outcome(presentValue(life), endedReasons(life))
                 : null;
         return new Signal.Findings(
                 standing, lost, effective, fresh, expired, noReadingsUntil, this::validUntil, outcome);
+    }
+
+    /** Whether an alert about several lost nodes is without findings as {@code stale_after} has removed them, which is no recovery. */
+    private boolean endsForWantOfNodes(Life life, Cause cause) {
+        return (cause == Cause.EXPIRY || cause == Cause.DEADLINE)
+                && life.alert().node() == null
+                && life.tracking().clearSince() == null
+                && session.sources().hasJustGivenUpANode()
+                && !session.nodesOf(life.alert()).isEmpty();
     }
 
     /** See {@link Signal.Outcome#ended}. */

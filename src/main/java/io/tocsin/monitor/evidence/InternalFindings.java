@@ -33,6 +33,9 @@ public final class InternalFindings {
     /** A window or total leaves series out, as a limit is reached. The subject describes it. */
     public static final String WINDOW_LIMIT = "window_limit";
 
+    /** Readings with a long time to live are not stored any more, as a limit is reached. The subject says which. */
+    public static final String READING_LIMIT = "reading_limit";
+
     /** Nodes have names that differ in letter case only. */
     public static final String SIMILAR_NODES = "similar_nodes";
 
@@ -64,6 +67,7 @@ public final class InternalFindings {
             REJECTED,
             LABEL_VARIES,
             WINDOW_LIMIT,
+            READING_LIMIT,
             SIMILAR_NODES,
             DOUBTFUL_NODE,
             BEHIND_LABEL,
@@ -135,6 +139,15 @@ public final class InternalFindings {
 
     public static Standing windowLimit(String subject, String message) {
         Finding finding = Finding.ofCluster(WINDOW_LIMIT, subject).warning(message);
+        return new Standing(finding, TELEMETRY, List.of(), 0);
+    }
+
+    /** A finding of the type {@link #READING_LIMIT}, from its subject and its message. */
+    public static Standing readingLimit(Map.Entry<String, String> limit) {
+        Finding finding = Finding.ofCluster(READING_LIMIT, limit.getKey())
+                .warning(Text.clean(Text.cut(limit.getValue(), 600)))
+                // a series that ends makes room, which the next one takes
+                .quietFor("5m");
         return new Standing(finding, TELEMETRY, List.of(), 0);
     }
 

@@ -166,13 +166,15 @@ record LostEvidence(
             return null;
         }
         boolean complete = because.omitted() == 0;
-        return missing(
-                because,
-                now,
-                fact -> covered(fact, because, standing)
-                        || complete && isCurrent(fact, because)
-                        || isOver(fact, because)
-                        || expired(fact, because, now));
+        Predicate<Object> current = fact -> complete && isCurrent(fact, because);
+        Predicate<Object> settled =
+                fact -> covered(fact, because, standing) || isOver(fact, because) || expired(fact, because, now);
+        Because missing = missing(because, now, settled.or(current));
+        // A quota that has returned from the store is not missing, so the next usage can end the alert. But it cannot
+        // do so by itself.
+        return missing == null && cause == Cause.RESTORE
+                ? missing(because, now, settled.or(current.and(fact -> !lookup.hasOnlyReturned(fact))))
+                : missing;
     }
 
     /** The facts still missing of a reason that was lost before; null if every missing series has reported. */

@@ -122,6 +122,7 @@ final class ClusterAssignment {
     void update(Instant now) {
         List.copyOf(monitors.byCluster().values()).forEach(monitor -> closeIfObsolete(monitor, now));
         monitors.byCluster().values().forEach(monitors::storeAgainIfLost);
+        List.copyOf(monitors.byCluster().values()).forEach(monitors::storeWaitingReadings);
         updateExpiry(now);
         openClusters();
     }

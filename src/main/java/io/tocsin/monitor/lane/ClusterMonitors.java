@@ -522,6 +522,13 @@ final class ClusterMonitors {
         }
     }
 
+    /** Stores the readings that came while the store was unavailable, without waiting for more telemetry of their cluster. */
+    void storeWaitingReadings(ClusterMonitor monitor) {
+        if (store.reachable() && monitor.hasUnstoredReadings()) {
+            run(monitor.cluster(), unchanged -> {});
+        }
+    }
+
     /** Closes a monitor whose cluster another owner has claimed. An idle monitor commits nothing, so no fence stops it. */
     boolean closeIfTakenOver(String cluster) {
         boolean takenOver =

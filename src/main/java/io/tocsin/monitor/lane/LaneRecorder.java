@@ -116,7 +116,8 @@ final class LaneRecorder {
         for (ClusterMonitor monitor : monitors) {
             RuleSession session = monitor.session();
             StateBlocks state = session.state();
-            ClusterSnapshot snapshot = PresentState.snapshot(monitor);
+            // the resume point has all readings
+            ClusterSnapshot snapshot = PresentState.snapshot(monitor).withReadings(List.of());
             boolean withState = state.size() <= stateRoom;
             if (withState) {
                 stateRoom -= state.size();

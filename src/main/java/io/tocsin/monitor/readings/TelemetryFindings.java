@@ -64,6 +64,14 @@ public final class TelemetryFindings {
                             .map(one -> InternalFindings.windowLimit(one.getKey(), one.getValue()))
                             .toList());
         }
+        Map<String, String> unstored = session.lasting().drainReachedLimits();
+        if (unstored != null) {
+            evidence.replace(
+                    Set.of(InternalFindings.READING_LIMIT),
+                    unstored.entrySet().stream()
+                            .map(InternalFindings::readingLimit)
+                            .toList());
+        }
         reportLabels(InternalFindings.BEHIND_LABEL, session.sources().behind().drainMistakes(time.get()));
         reportLabels(
                 InternalFindings.DEPENDS_ON_LABEL,

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.registry;
 
+import io.tocsin.evaluate.LastingReadings;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.Alert;
@@ -342,6 +343,7 @@ public final class StepBuilder {
      * @param seen the sources to store
      * @param removedSources names of the sources to delete from the store
      * @param removedSeries keys of the series that no longer exist
+     * @param readings what changes in the stored readings
      */
     public Step build(
             String cluster,
@@ -349,7 +351,8 @@ public final class StepBuilder {
             Instant now,
             List<SeenSource> seen,
             List<String> removedSources,
-            List<String> removedSeries) {
+            List<String> removedSeries,
+            LastingReadings.Changes readings) {
         List<Transaction.Change> changes = new ArrayList<>(lapsed);
         Step.Changed[] published = new Step.Changed[nextNumber];
         for (ChangedAlert alert : alerts.values()) {
@@ -373,7 +376,9 @@ public final class StepBuilder {
                         removedSources,
                         diagnostics,
                         List.copyOf(forgotten),
-                        lifeFloor),
+                        lifeFloor,
+                        readings.stored(),
+                        readings.gone()),
                 Stream.of(published).filter(Objects::nonNull).toList(),
                 derived,
                 removedSeries,

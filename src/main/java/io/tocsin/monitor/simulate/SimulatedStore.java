@@ -7,6 +7,7 @@ import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Change;
 import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
+import io.tocsin.model.Reading;
 import io.tocsin.model.SeenSource;
 import io.tocsin.store.ClusterSnapshot;
 import io.tocsin.store.Transaction;
@@ -34,6 +35,7 @@ public final class SimulatedStore {
     private final Map<AlertKey, Life> outages = BoundedMap.lastAdded(ClusterSnapshot.MAX_OUTAGES);
     private final Map<AlertKey, Long> lives = new HashMap<>();
     private final Map<String, SeenSource> sources = new TreeMap<>();
+    private final Map<String, Reading> readings = new LinkedHashMap<>();
     private final Deque<Alert> resolved = new ArrayDeque<>();
     private List<ClusterSnapshot.Fired> firedBefore = List.of();
     private List<Change> changesBefore = List.of();
@@ -51,6 +53,7 @@ public final class SimulatedStore {
         outages.clear();
         lives.clear();
         sources.clear();
+        readings.clear();
         resolved.clear();
         from.open().forEach(life -> open.put(life.alert().id(), life));
         from.muted().forEach(life -> muted.put(life.alert().id(), life));
@@ -61,6 +64,7 @@ public final class SimulatedStore {
                         .put(life.alert().key(), life));
         lives.putAll(from.lives());
         from.sources().forEach(source -> sources.put(source.name(), source));
+        from.readings().forEach(reading -> readings.put(reading.key(), reading));
         firedBefore = from.fired();
         changesBefore = from.changes();
         lifeFloor = from.lifeFloor();
@@ -82,6 +86,8 @@ public final class SimulatedStore {
         }
         transaction.sources().forEach(source -> sources.put(source.name(), source));
         transaction.gone().forEach(sources::remove);
+        transaction.readings().forEach(reading -> readings.put(reading.key(), reading));
+        transaction.goneSeries().forEach(readings::remove);
         for (String node : transaction.forgotten()) {
             resolved.removeIf(alert -> node.equals(alert.node()));
             changesBefore = changesBefore.stream()
@@ -179,6 +185,7 @@ public final class SimulatedStore {
                         .toList(),
                 Stream.concat(changesBefore.stream(), resolved.stream().map(Change::of))
                         .filter(Objects::nonNull)
-                        .toList());
+                        .toList(),
+                List.copyOf(readings.values()));
     }
 }
