@@ -3,9 +3,11 @@ package io.tocsin.monitor.settle;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Cause;
+import io.tocsin.model.ChangeKind;
 import io.tocsin.model.FlapDetection;
 import io.tocsin.model.Life;
 import io.tocsin.model.Standing;
+import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.causes.CauseLinks;
 import io.tocsin.monitor.escalation.RowDelays;
@@ -48,7 +50,12 @@ public final class AlertAssessor {
         Life life = alerts.life(key);
         if (life != null) {
             Signal.Findings findings = evidence.findings(life, cause, now);
-            alerts.apply(labels.label(life, alerts.decideOnFindings(life, findings, now)), cause, now);
+            Decision decision = alerts.decideOnFindings(life, findings, now);
+            if (updatesLabelsFirst(decision)) {
+                reassess(key, cause, now);
+                return;
+            }
+            alerts.apply(labels.label(life, decision), cause, now);
             if (alerts.life(key) != null
                     && labels.differ(life.alert(), alerts.life(key).alert())) {
                 labelsChanged(alerts.life(key), cause, now);
@@ -69,8 +76,25 @@ public final class AlertAssessor {
             alerts.unmute(key, now);
         } else if (!alerts.isMuted(key, standing)) {
             alerts.unmute(key, now);
-            alerts.apply(labels.label(null, alerts.decideToOpen(key, evidence.findings(standing, cause), now)), now);
+            Decision decision = alerts.decideToOpen(key, evidence.findings(standing, cause), now);
+            if (updatesLabelsFirst(decision)) {
+                reassess(key, cause, now);
+            } else {
+                alerts.apply(labels.label(null, decision), now);
+            }
         }
+    }
+
+    /**
+     * Brings the labels of a node up to date if an alert about it fires or rises, as former ones may route that to nobody. Returns whether
+     * they may have changed. Other exceptions may apply then, so the decision has to be made again.
+     */
+    private boolean updatesLabelsFirst(Decision decision) {
+        return decision instanceof Decision.Changed changed
+                && changed.life().alert().node() != null
+                && changed.transitions().stream()
+                        .anyMatch(one -> one.kind() == ChangeKind.FIRED || one.kind() == ChangeKind.RAISED)
+                && session.updateLabelsOf(changed.life().alert().node());
     }
 
     /** Gives the open alerts the labels that their nodes have now; returns whether the rules have to fire again. */
