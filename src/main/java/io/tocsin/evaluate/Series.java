@@ -1,6 +1,7 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.ReadingFact;
+import io.tocsin.evaluate.exceptions.ExceptionTarget;
 import io.tocsin.evaluate.rules.ReadMetrics;
 import io.tocsin.model.CertificateMetrics;
 import io.tocsin.model.CheckResult;
@@ -89,7 +90,7 @@ final class Series extends ReadingFact implements ExpiryWheel.Target, SeriesMap.
     /** Whether {@link SeriesMap} lists it among those with another reading. */
     boolean changed;
 
-    /** Whether the time to live of its reading is above {@link LastingReadings#SHORT_TTL}. */
+    /** Whether the time to live of its reading is above {@link LastingReadings#SHORT_TTL}, and nobody will repeat it after a start. */
     boolean hasLongTtl;
 
     /** Whether it is among the {@link LastingReadings}. */
@@ -221,7 +222,20 @@ final class Series extends ReadingFact implements ExpiryWheel.Target, SeriesMap.
         Duration ttl =
                 reading.head().ttl() == null ? defaultTtl : reading.head().ttl();
         return ttl.compareTo(LastingReadings.SHORT_TTL) > 0
-                && ttl.toMillis() - overloadMillis(reading) > LastingReadings.SHORT_TTL.toMillis();
+                && ttl.toMillis() - overloadMillis(reading) > LastingReadings.SHORT_TTL.toMillis()
+                && !isAboutTocsin(reading);
+    }
+
+    /** Tocsin finds out anew after a start how its members and receivers are, however long those readings are valid. */
+    private static boolean isAboutTocsin(Reading reading) {
+        if (reading instanceof HealthCheck check) {
+            return check.checkName().startsWith(HealthCheck.RECEIVER);
+        }
+        return ExceptionTarget.OWN_CLUSTER.equals(reading.cluster())
+                && (reading instanceof Metric metric
+                        ? metric.name().startsWith("member_")
+                        : reading instanceof ComponentHealth part
+                                && part.component().equals("member"));
     }
 
     /** By how much a collector has lengthened the time to live of a reading, as Tocsin was overloaded. */

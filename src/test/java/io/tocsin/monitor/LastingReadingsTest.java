@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.CheckResult;
+import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.Head;
+import io.tocsin.model.HealthCheck;
+import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.SeriesEnd;
@@ -134,6 +138,20 @@ class LastingReadingsTest extends SharedRulesFixture {
         put("unread", 0, 1, DAY);
 
         assertThat(stored()).isEmpty();
+    }
+
+    @Test
+    void readingsAboutMembersAndReceiversAreNotStored() {
+        try (MonitorFixture own = new MonitorFixture(rules, "tocsin")) {
+            Head head = Head.of("tocsin", "10.0.0.1:5701", at(0), DAY);
+            own.put(
+                    0,
+                    new ComponentHealth(head, "member", HealthStatus.HEALTHY, Map.of(), at(0)),
+                    new HealthCheck(head, HealthCheck.RECEIVER + "slack", CheckResult.PASS, 0.0, Map.of(), null),
+                    new Metric(head, "deploying", 1));
+
+            assertThat(own.stored().readings()).extracting(Reading::metric).containsExactly("deploying");
+        }
     }
 
     @Test
