@@ -193,6 +193,7 @@ public final class AlertJson {
         if (!incident.effects().isEmpty()) {
             json.put("effects", new JsonArray(new ArrayList<>(incident.effects())));
         }
+        GroupJson.write(incident.link(), json);
         if (incident.teamAcks().equals(TeamAcks.NONE)) {
             return json;
         }
@@ -232,7 +233,8 @@ public final class AlertJson {
                         teamAcks(Fields.stored("incident", json.getMap())),
                         json.getJsonArray("effects", new JsonArray()).stream()
                                 .map(String::valueOf)
-                                .toList());
+                                .toList(),
+                        GroupJson.link(json));
     }
 
     /** Why receivers are not notified of an alert; null if they are. */

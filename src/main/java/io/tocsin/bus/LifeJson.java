@@ -99,6 +99,7 @@ public final class LifeJson {
         ScheduleJson.write(tracking, json);
         PagingJson.write(tracking.paging(), json);
         OutageResponseJson.write(tracking.responses(), json);
+        GroupJson.write(tracking.group(), json);
         return json.encode();
     }
 
@@ -185,7 +186,8 @@ public final class LifeJson {
                     ScheduleJson.affected(f),
                     PagingJson.read(f),
                     ScheduleJson.episode(f),
-                    OutageResponseJson.read(f));
+                    OutageResponseJson.read(f),
+                    GroupJson.state(f));
         });
     }
 

@@ -2,6 +2,8 @@ package io.tocsin.bus;
 
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.OutageResponse;
+import io.tocsin.model.Severity;
+import io.tocsin.model.ShownAlert;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
@@ -12,7 +14,13 @@ import java.util.stream.Collectors;
 
 /** The stored form of the responses to an outage, within that of an alert's tracking. Earlier releases ignore it. */
 final class OutageResponseJson {
+    /** Gives the same text for the same alerts. */
+    static final Comparator<ShownAlert> BY_NAME = Comparator.comparing(ShownAlert::type)
+            .thenComparing(ShownAlert::subject)
+            .thenComparing(ShownAlert::severity);
+
     private static final String KEY = "responses";
+    private static final Choices<Severity> SEVERITY = Choices.of(Severity.values());
 
     private OutageResponseJson() {}
 
@@ -26,7 +34,7 @@ final class OutageResponseJson {
         }
     }
 
-    private static JsonObject json(OutageResponse response) {
+    static JsonObject json(OutageResponse response) {
         List<JsonObject> routings = response.routings().stream()
                 .map(one -> JsonObject.of("rows", sorted(one.rows()))
                         .put("receivers", sorted(one.receivers()))
@@ -40,7 +48,29 @@ final class OutageResponseJson {
                 .put("as_of", Times.text(response.asOf()))
                 .put("wave", Times.text(response.wave()))
                 .put("routings", routings)
-                .put("matchers", matchers);
+                .put("matchers", matchers)
+                .put(
+                        "shown",
+                        response.shown() == null
+                                ? null
+                                : response.shown().stream()
+                                        .sorted(BY_NAME)
+                                        .map(OutageResponseJson::json)
+                                        .toList());
+    }
+
+    static JsonObject json(ShownAlert alert) {
+        return JsonObject.of(
+                "type",
+                alert.type(),
+                "subject",
+                alert.subject(),
+                "severity",
+                alert.severity().wire());
+    }
+
+    static ShownAlert shown(Fields f) {
+        return new ShownAlert((String) f.get("type"), (String) f.get("subject"), f.choice("severity", SEVERITY));
     }
 
     private static List<String> sorted(Collection<String> texts) {
@@ -55,7 +85,7 @@ final class OutageResponseJson {
                         .toList();
     }
 
-    private static OutageResponse response(Fields f) {
+    static OutageResponse response(Fields f) {
         Set<OutageResponse.Routing> routings = f.objects("routings").stream()
                 .map(one -> new OutageResponse.Routing(
                         texts(one, "rows"), texts(one, "receivers"), texts(one, "escalated_to")))
@@ -68,7 +98,17 @@ final class OutageResponseJson {
                                         .toList())
                         .toList();
         return new OutageResponse(
-                (String) f.get("id"), f.time("as_of"), texts(f, "nodes"), f.time("wave"), routings, matchers);
+                (String) f.get("id"),
+                f.time("as_of"),
+                texts(f, "nodes"),
+                f.time("wave"),
+                routings,
+                matchers,
+                f.get("shown") == null
+                        ? null
+                        : f.objects("shown").stream()
+                                .map(OutageResponseJson::shown)
+                                .collect(Collectors.toSet()));
     }
 
     private static Set<String> texts(Fields f, String field) {

@@ -49,6 +49,9 @@ public final class AlertConclusions {
     /** The consequences of each alert; there may be thousands. */
     private final SmallMultimap<String, String> consequences = new SmallMultimap<>();
 
+    /** The same for the links that are only likely. */
+    private final SmallMultimap<String, String> likelyConsequences = new SmallMultimap<>();
+
     /** What the rows of tables of routes conclude, by alert. */
     private final Map<String, RowRouting> rows = new HashMap<>();
 
@@ -103,12 +106,15 @@ public final class AlertConclusions {
     private final class Drawn implements Runnable {
         private final Object conclusion;
         private final String rule;
+        private final boolean likely;
         private Drawn newer;
         private Drawn older;
 
         Drawn(Object conclusion, String rule) {
             this.conclusion = conclusion;
             this.rule = rule;
+            this.likely = conclusion instanceof Consequence
+                    && marks.apply(rule).link().likely();
         }
 
         /** The match has ended or concludes something else. */
@@ -123,13 +129,13 @@ public final class AlertConclusions {
             } else {
                 newest.compute(alertId, (id, self) -> older);
             }
-            if (!stands(alertId, conclusion)) {
-                if (conclusion instanceof Consequence link) {
-                    consequences.remove(link.causeId(), alertId);
+            if (conclusion instanceof Consequence link) {
+                if (!linksOf(alertId, likely).containsKey(link.causeId())) {
+                    (likely ? likelyConsequences : consequences).remove(link.causeId(), alertId);
                 }
-                changed.accept(alertId);
-            } else if (conclusion instanceof Consequence) {
                 // it matters which rules name a cause
+                changed.accept(alertId);
+            } else if (!stands(alertId, conclusion)) {
                 changed.accept(alertId);
             }
         }
@@ -156,8 +162,9 @@ public final class AlertConclusions {
             if (alertId.equals(Objects.requireNonNull(link.causeId(), "the id of the cause is null"))) {
                 return () -> {};
             }
-            consequences.add(link.causeId(), alertId);
-            hasGuessed |= marks.apply(rule).link().likely();
+            boolean likely = marks.apply(rule).link().likely();
+            (likely ? likelyConsequences : consequences).add(link.causeId(), alertId);
+            hasGuessed |= likely;
         }
         if (conclusion instanceof Consequence || !stands(alertId, conclusion)) {
             changed.accept(alertId);
@@ -362,16 +369,38 @@ public final class AlertConclusions {
                 .orElse(null);
     }
 
-    /** The alerts that rules hold to be causes of an alert. */
+    /** The alerts that rules hold to be certain causes of an alert. */
     public Set<String> causes(String alertId) {
         return links(alertId).keySet();
     }
 
     /** The same by their ids, each with the meaning of its link. */
     public Map<String, CauseLink> links(String alertId) {
+        return linksOf(alertId, false);
+    }
+
+    /** The same for the causes that are only likely. No other method but {@link #likelyConsequences} knows these links. */
+    public Map<String, CauseLink> likelyLinks(String alertId) {
+        return hasGuessed ? linksOf(alertId, true) : Map.of();
+    }
+
+    /** The names of the rules that hold one alert to be a certain cause of another. */
+    public List<String> linkRules(String alertId, String causeId) {
+        List<String> rules = new ArrayList<>(1);
+        for (Drawn one = newest.get(alertId); one != null; one = one.older) {
+            if (one.conclusion instanceof Consequence link
+                    && !one.likely
+                    && link.causeId().equals(causeId)) {
+                rules.add(one.rule);
+            }
+        }
+        return rules;
+    }
+
+    private Map<String, CauseLink> linksOf(String alertId, boolean likely) {
         Map<String, CauseLink> found = Map.of();
         for (Drawn one = newest.get(alertId); one != null; one = one.older) {
-            if (one.conclusion instanceof Consequence consequence) {
+            if (one.conclusion instanceof Consequence consequence && one.likely == likely) {
                 found = found.isEmpty() ? new HashMap<>(4) : found;
                 found.merge(consequence.causeId(), marks.apply(one.rule).link(), CauseLink::and);
             }
@@ -395,9 +424,14 @@ public final class AlertConclusions {
         return of(alertId, Consequence.class).values().stream().findFirst().orElse(null);
     }
 
-    /** The alerts that rules hold to be consequences of an alert; may change when rules fire. */
+    /** The alerts that rules hold to be certain consequences of an alert; may change when rules fire. */
     public Set<String> consequences(String causeId) {
         return consequences.get(causeId);
+    }
+
+    /** The same for the consequences that are only likely. */
+    public Set<String> likelyConsequences(String causeId) {
+        return likelyConsequences.get(causeId);
     }
 
     /** The recovery actions for an alert. */
@@ -435,6 +469,7 @@ public final class AlertConclusions {
                         || rows.containsKey(id) && !routes(id).equals(before.routes(id))
                         || rows.containsKey(id) && !escalations(id).equals(before.escalations(id))
                         || !links(id).equals(before.links(id))
+                        || !likelyLinks(id).equals(before.likelyLinks(id))
                         || !recoveries(id).isEmpty());
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Words what a likely cause has led to: {@code Because of it: PostgreSQL is down, and shop.example.org fails}. */
+/** Words how the alerts of one fault belong together: {@code Probably because of it: PostgreSQL is down, and shop.example.org fails}. */
 public final class EffectsText {
 
     private static final int LONGEST = 100;
@@ -15,6 +15,24 @@ public final class EffectsText {
             Set.of("component_unhealthy", "component_degraded", "blackbox_probe_failed", "node_failure", "node_silent");
 
     private EffectsText() {}
+
+    /** Whether an alert says that a check from outside fails. */
+    public static boolean isAboutAProbe(Alert alert) {
+        return FAILED_PROBES.contains(alert.alertType());
+    }
+
+    /** What the resolution of one alert says of others, of which there is at least one: {@code Not back yet: shop fails, and 2 more}. */
+    public static String notBack(List<Alert> failing, Alert resolved) {
+        return "Not back yet: " + of(failing.get(0), resolved)
+                + (failing.size() == 1 ? "" : ", and " + (failing.size() - 1) + " more");
+    }
+
+    /** That an alert has outlasted a repair: {@code shop.example.org still fails}. */
+    public static String stillFails(Alert alert) {
+        return isAboutAProbe(alert) && alert.node() != null
+                ? shown(alert.node()) + " still fails"
+                : "This alert still stands";
+    }
 
     /** One of the {@link Incident#effects} of a cause. It names its node unless that is the node of the cause. */
     public static String of(Alert consequence, Alert cause) {
@@ -32,7 +50,7 @@ public final class EffectsText {
     }
 
     /**
-     * The lines of a message about a cause; none if it has no effects. The alerts of its own program have a line of their own, because a
+     * The lines of a message about the likely cause and the effects of an alert; none if it has neither. The alerts of its own program have a line of their own, because a
      * lost majority has not killed the members.
      */
     public static List<String> lines(Alert cause) {
@@ -60,7 +78,16 @@ public final class EffectsText {
         if (more > 0 && (repeated == 0 || !led.isEmpty())) {
             (led.isEmpty() ? same : led).add(more + " more");
         }
-        return Stream.concat(line("Because of it: ", led), line("With it: ", same))
+        GroupLink link = incident.link();
+        if (link.cause() != null || link.released()) {
+            // it is not the beginning of their chain
+            led.addAll(same);
+            return Stream.concat(
+                            Stream.ofNullable(link.cause()).map(said -> "Probably because " + said),
+                            line("With it: ", led))
+                    .toList();
+        }
+        return Stream.concat(line("Probably because of it: ", led), line("With it: ", same))
                 .toList();
     }
 

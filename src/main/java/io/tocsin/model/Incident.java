@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param teamAcks the acknowledgements of the teams that this alert affects
  * @param effects what the first {@code consequences} say, such as {@code PostgreSQL is down}, if this alert is only their likely cause;
  *     in the order of their chain, and empty if it has no such consequences
+ * @param link its likely cause and its group; never null
  */
 public record Incident(
         String id,
@@ -23,7 +24,8 @@ public record Incident(
         List<String> continues,
         String continuedBy,
         TeamAcks teamAcks,
-        List<String> effects) {
+        List<String> effects,
+        GroupLink link) {
     /** The beginning of {@link Transition#detail} for {@link Reason#CONSEQUENCES}, which programs should ask for instead. */
     public static final String GREW = "now the cause of ";
 
@@ -40,6 +42,18 @@ public record Incident(
         consequences = List.copyOf(consequences);
         continues = List.copyOf(continues);
         effects = List.copyOf(effects);
+    }
+
+    /** Of an alert without a likely cause or a group. */
+    public Incident(
+            String id,
+            List<String> consequences,
+            int more,
+            List<String> continues,
+            String continuedBy,
+            TeamAcks teamAcks,
+            List<String> effects) {
+        this(id, consequences, more, continues, continuedBy, teamAcks, effects, GroupLink.NONE);
     }
 
     /** Of an alert that is the likely cause of none. */
@@ -77,7 +91,7 @@ public record Incident(
 
     /** The same with another {@link #id}. */
     public Incident withId(String other) {
-        return new Incident(other, consequences, more, continues, continuedBy, teamAcks, effects);
+        return new Incident(other, consequences, more, continues, continuedBy, teamAcks, effects, link);
     }
 
     /** The same with other consequences. */
@@ -87,7 +101,7 @@ public record Incident(
 
     /** The same with other consequences, and the {@link #effects} of the first ones. */
     public Incident withConsequences(List<String> named, int further, List<String> said) {
-        return new Incident(id, named, further, continues, continuedBy, teamAcks, said);
+        return new Incident(id, named, further, continues, continuedBy, teamAcks, said, link);
     }
 
     /** The same, which continues the messages of one more alert. */
@@ -99,17 +113,23 @@ public record Incident(
                 Stream.concat(continues.stream(), Stream.of(alertId)).toList(),
                 continuedBy,
                 teamAcks,
-                effects);
+                effects,
+                link);
     }
 
     /** The same, whose messages stand for a cause. */
     public Incident continuedBy(String causeId) {
-        return new Incident(id, consequences, more, continues, causeId, teamAcks, effects);
+        return new Incident(id, consequences, more, continues, causeId, teamAcks, effects, link);
     }
 
     /** The same with other acknowledgements of teams. */
     public Incident with(TeamAcks others) {
-        return new Incident(id, consequences, more, continues, continuedBy, others, effects);
+        return new Incident(id, consequences, more, continues, continuedBy, others, effects, link);
+    }
+
+    /** The same with another {@link #link}. */
+    public Incident with(GroupLink other) {
+        return new Incident(id, consequences, more, continues, continuedBy, teamAcks, effects, other);
     }
 
     /** Names an alert among the consequences of another one. */

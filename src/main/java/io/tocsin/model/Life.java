@@ -59,6 +59,21 @@ public record Life(Alert alert, Tracking tracking, List<Because> because) {
         return new Life(other, tracking, because);
     }
 
+    /** The same with another part in a group. */
+    public Life with(GroupState other) {
+        return other.equals(tracking.group()) ? this : new Life(alert, tracking.with(other), because);
+    }
+
+    /** The same with another likely cause or leader. */
+    public Life with(GroupLink other) {
+        return other.equals(link()) ? this : with(other.on(alert));
+    }
+
+    /** Its likely cause and its leader. */
+    public GroupLink link() {
+        return GroupLink.of(alert);
+    }
+
     /** The same, clear since an instant. */
     public Life clear(Instant since) {
         return new Life(alert, tracking.withEnd(since, tracking.reportTo()), because);

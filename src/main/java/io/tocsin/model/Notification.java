@@ -247,6 +247,21 @@ public record Notification(
                 attempts);
     }
 
+    /** Whether it announces an alert for which another one has woken people already, so that it has a low priority. */
+    public boolean isQuiet() {
+        return change == ChangeKind.FIRED && reason == Reason.CONSEQUENCES;
+    }
+
+    /** Whether it only adds consequences to the messages about its alert. */
+    public boolean addsConsequences() {
+        return change != ChangeKind.FIRED && reason == Reason.CONSEQUENCES;
+    }
+
+    /** Whether its alert was held back until now, while an incident that people may have acknowledged was open for it. */
+    public boolean followsPause() {
+        return Reason.heldBack(reason) && (!first || GroupLink.of(alert).sharesIncident());
+    }
+
     /** How often it was given up, perhaps because of what it says. */
     public long timesGivenUp() {
         return attempts.stream().filter(Attempt::gaveUp).count();

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What an acknowledgement or a silence of an outage was given for. The servers of an outage change while a response stands, and its
- * author can only have taken on what was known then. Stored with the alert, and not sent.
+ * What an acknowledgement or a silence was given for, if its alert stands for others, as an outage does. Those change while a response
+ * stands, and its author can only have taken on what was shown then. Stored with the alert, and not sent.
  *
  * @param id tells the responses of one outage apart, such as {@code ack ann} or {@code silence} and the id of the silence
  * @param asOf when it was given, which may be before Tocsin got it; null if that is when its acknowledgement or silence says
@@ -15,6 +15,7 @@ import java.util.Set;
  * @param wave the {@link Outage#began} of the wave that was responded to, in whole seconds; null if it was given between two waves
  * @param routings how the losses of its servers were routed
  * @param matchers those of the author's account, of which a server has to satisfy one list; empty if the account has none
+ * @param shown the alerts that its author was shown; null if 0.2.0 has stored it, and only {@code nodes} are known
  */
 public record OutageResponse(
         String id,
@@ -22,11 +23,34 @@ public record OutageResponse(
         Set<String> nodes,
         Instant wave,
         Set<Routing> routings,
-        List<List<LabelMatcher>> matchers) {
+        List<List<LabelMatcher>> matchers,
+        Set<ShownAlert> shown) {
     public OutageResponse {
         nodes = Set.copyOf(nodes);
         routings = Set.copyOf(routings);
         matchers = matchers.stream().map(List::copyOf).toList();
+        shown = shown == null ? null : Set.copyOf(shown);
+    }
+
+    /** One of which it is unknown what its author was shown. */
+    public OutageResponse(
+            String id,
+            Instant asOf,
+            Set<String> nodes,
+            Instant wave,
+            Set<Routing> routings,
+            List<List<LabelMatcher>> matchers) {
+        this(id, asOf, nodes, wave, routings, matchers, null);
+    }
+
+    /** The {@link #id} of a person's acknowledgement. */
+    public static String idOfAck(String by) {
+        return "ack " + by;
+    }
+
+    /** The {@link #id} of the silence with an id. */
+    public static String idOfSilence(String silenceId) {
+        return "silence " + silenceId;
     }
 
     /**
@@ -58,6 +82,6 @@ public record OutageResponse(
         }
         Set<String> more = new HashSet<>(nodes);
         more.add(node);
-        return new OutageResponse(id, asOf, more, wave, routings, matchers);
+        return new OutageResponse(id, asOf, more, wave, routings, matchers, shown);
     }
 }

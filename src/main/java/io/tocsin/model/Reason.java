@@ -2,7 +2,10 @@ package io.tocsin.model;
 
 /** Why an alert has changed, or receivers are notified of it, where the {@link ChangeKind} leaves that open. Stored. */
 public enum Reason implements Wire {
-    /** The alert is the cause of more alerts than before; nothing else has changed. */
+    /**
+     * A problem that receivers know has more alerts than before; nothing else has changed. With {@link ChangeKind#FIRED}, the alert is the
+     * further one, and its message wakes nobody.
+     */
     CONSEQUENCES,
     /** A silence, a cause or flapping has suppressed the alert until now. */
     RELEASED,

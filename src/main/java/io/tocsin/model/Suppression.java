@@ -14,7 +14,8 @@ import java.time.Instant;
  * @param until when it ends; null if that is unknown
  * @param waitAfter how long a consequence stays suppressed after the end of its cause, whatever its readings say; null if its next
  *     reading decides. The rule that says so no longer matches by then, so this is stored with the alert. It is not sent.
- * @param likely whether the cause is only a guess, as its rule says with {@code @likely}. It is stored, and not sent.
+ * @param likely whether the cause is only a guess, as its rule says with {@code @likely}. Such a cause suppresses an alert only while it
+ *     is pending, except in what 0.2.0 has stored. It is stored, and not sent.
  */
 public record Suppression(
         Kind kind,
@@ -36,6 +37,9 @@ public record Suppression(
 
     /** The beginning of {@link Notification#detail} for {@link Reason#DURING_MAINTENANCE}. */
     public static final String DURING = "during maintenance ";
+
+    /** Why an alert is no longer suppressed if it has waited for a likely cause, and not in vain. */
+    public static final String CAUSE_HAS_FIRED = "waits no longer, as its likely cause has fired";
 
     private static final String SILENCED_BY = "silenced by ";
 
@@ -181,7 +185,7 @@ public record Suppression(
         return alert.suppression() != null && alert.suppression().kind() == Kind.CONSEQUENCE;
     }
 
-    /** Whether that cause is only a {@linkplain #likely guess}. */
+    /** Whether that cause is only a {@linkplain #likely guess}, which only an alert from 0.2.0 can say. */
     public static boolean isLikelyConsequence(Alert alert) {
         return isConsequence(alert) && alert.suppression().likely;
     }

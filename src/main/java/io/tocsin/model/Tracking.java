@@ -22,7 +22,8 @@ import java.util.Set;
  * @param affected the teams that are or were notified of it because it is the cause of their alerts
  * @param paging the people on call whom it counts on
  * @param episode how it belongs to a critical problem that comes and goes; null if it does not
- * @param responses what the acknowledgements and silences of an outage were given for; empty for any other alert
+ * @param responses what the acknowledgements and silences of an alert about several nodes were given for; empty for any other alert
+ * @param group its part in a group of alerts that probably have the same fault
  */
 public record Tracking(
         long life,
@@ -39,7 +40,8 @@ public record Tracking(
         List<AffectedTeam> affected,
         Paging paging,
         Episode episode,
-        List<OutageResponse> responses) {
+        List<OutageResponse> responses,
+        GroupState group) {
     public Tracking {
         holds = List.copyOf(holds);
         heard = NameSets.once(heard);
@@ -49,6 +51,42 @@ public record Tracking(
         reminders = Map.copyOf(reminders);
         affected = List.copyOf(affected);
         responses = List.copyOf(responses);
+    }
+
+    /** For an alert that has never been part of a {@link #group}. */
+    public Tracking(
+            long life,
+            List<Hold> holds,
+            Instant clearSince,
+            Set<String> heard,
+            Set<String> escalatedTo,
+            Set<String> passedOver,
+            RecoveryLog recovery,
+            StateHistory history,
+            Set<String> reportTo,
+            Map<String, Instant> reminders,
+            Schedule schedule,
+            List<AffectedTeam> affected,
+            Paging paging,
+            Episode episode,
+            List<OutageResponse> responses) {
+        this(
+                life,
+                holds,
+                clearSince,
+                heard,
+                escalatedTo,
+                passedOver,
+                recovery,
+                history,
+                reportTo,
+                reminders,
+                schedule,
+                affected,
+                paging,
+                episode,
+                responses,
+                GroupState.NONE);
     }
 
     /** For an alert without {@link #responses}. */
@@ -213,7 +251,8 @@ public record Tracking(
                 affected,
                 paging,
                 episode,
-                responses);
+                responses,
+                group);
     }
 
     /** The same with other people whom the alert counts on. */
@@ -233,7 +272,8 @@ public record Tracking(
                 affected,
                 other,
                 episode,
-                responses);
+                responses,
+                group);
     }
 
     /** The same with other {@link #responses}. */
@@ -253,7 +293,29 @@ public record Tracking(
                 affected,
                 paging,
                 episode,
-                others);
+                others,
+                group);
+    }
+
+    /** The same with another part in a group. */
+    public Tracking with(GroupState other) {
+        return new Tracking(
+                life,
+                holds,
+                clearSince,
+                heard,
+                escalatedTo,
+                passedOver,
+                recovery,
+                history,
+                reportTo,
+                reminders,
+                schedule,
+                affected,
+                paging,
+                episode,
+                responses,
+                other);
     }
 
     Tracking withEnd(Instant clear, Set<String> toTell) {
@@ -272,7 +334,8 @@ public record Tracking(
                 affected,
                 paging,
                 episode,
-                responses);
+                responses,
+                group);
     }
 
     /**

@@ -116,7 +116,7 @@ public final class ClusterMonitor implements AutoCloseable {
             Predicate<Life> rulesChanged,
             ResumePoint resumed,
             Instant now) {
-        ClusterSnapshot restored = MovedInstants.notInFuture(MonitorRestore.withDerivedAsText(stored), now);
+        ClusterSnapshot restored = MovedInstants.notInFuture(MonitorRestore.inPresentForm(stored), now);
         this.settings = settings;
         this.recipients = settings.recipients();
         this.outputs = settings.outputs().withoutRemoved();
@@ -276,6 +276,9 @@ public final class ClusterMonitor implements AutoCloseable {
         }
         parts.evidence.pause(Duration.ofMillis(pause.wholeMs()), readingsFrom);
         alerts.step().collapseEscalations();
+        if (pause.wholeMs() > 0) {
+            parts.guard.resumedAt(at);
+        }
         runDeadlines(at);
     }
 

@@ -10,14 +10,25 @@ import io.tocsin.monitor.causes.ConsequenceWait;
 import io.tocsin.monitor.causes.FlappingCauses;
 import io.tocsin.monitor.causes.GuessAgenda;
 import io.tocsin.monitor.causes.InhibitionExpiry;
-import io.tocsin.monitor.causes.LikelyCauses;
+import io.tocsin.monitor.causes.LikelyLinks;
 import io.tocsin.monitor.causes.SilencedNodes;
 import io.tocsin.monitor.causes.SuppressionFinder;
+import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.escalation.EscalationPlanner;
 import io.tocsin.monitor.escalation.PagingReview;
 import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.evidence.AlertSenders;
+import io.tocsin.monitor.guard.Justifications;
+import io.tocsin.monitor.guard.PageGuard;
+import io.tocsin.monitor.guard.PromiseExceptions;
+import io.tocsin.monitor.likely.AlertGroups;
+import io.tocsin.monitor.likely.GroupAgenda;
+import io.tocsin.monitor.likely.GroupResponses;
+import io.tocsin.monitor.likely.GroupWording;
+import io.tocsin.monitor.likely.Leaders;
+import io.tocsin.monitor.likely.RepairWait;
+import io.tocsin.monitor.likely.RouteComparison;
 import io.tocsin.monitor.notifications.AlertNotifications;
 import io.tocsin.monitor.outage.OutageResponses;
 import io.tocsin.monitor.outage.Outages;
@@ -46,6 +57,7 @@ import io.tocsin.monitor.settle.AlertEscalator;
 import io.tocsin.monitor.settle.AlertLabels;
 import io.tocsin.monitor.settle.AlertSuppressor;
 import io.tocsin.monitor.settle.FormerSubjects;
+import io.tocsin.monitor.settle.GuardReleases;
 import io.tocsin.monitor.settle.GuessReview;
 import io.tocsin.monitor.settle.NodeFailures;
 import io.tocsin.monitor.settle.SettleLoop;
@@ -56,6 +68,7 @@ import io.tocsin.monitor.teams.TeamAgenda;
 import io.tocsin.monitor.teams.TeamResponses;
 import io.tocsin.monitor.teams.TeamUpdates;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.ClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,6 +90,7 @@ final class MonitorParts {
     final AffectedTeams affected;
     final AlertRouting routing;
     final Outages outages;
+    final PageGuard guard;
     final RecoveryPlanner recoveries;
     final AlertNotifications notifications;
     final AlertEscalator escalator;
@@ -135,20 +149,30 @@ final class MonitorParts {
         ConsequenceWait wait = new ConsequenceWait(evidence, senders, ended, ttl);
         CauseFinder causes = new CauseFinder(links::causes, alerts::life, wait, flapping);
         GuessAgenda guesses = new GuessAgenda(session, alerts);
+        LikelyLinks likely = new LikelyLinks(session, alerts::life, links, causes, flapping, evidence.passes());
+        ConsequenceIndex index =
+                new ConsequenceIndex(session, alerts::life, causes::isHiddenForEverybody, delays, shown, recipients);
+        SeveralNodes several = new SeveralNodes(alerts, session, this::silences, index::routing, index::acksFor);
         suppressions = new SuppressionFinder(
                 causes,
-                new LikelyCauses(session, alerts::life, links, causes, wait, flapping, delays, recipients),
+                likely,
+                several,
                 guesses,
                 new SilencedNodes(session, ofSession, alerts::life, restored.open()),
                 settings.silences());
 
+        // likely causes
+        GroupAgenda groupAgenda = new GroupAgenda(session, alerts);
+        RouteComparison routes = new RouteComparison(session, delays, recipients);
+        GroupResponses groupResponses = new GroupResponses(alerts, likely, routes, groupAgenda);
+        GroupWording wording = new GroupWording(alerts, session, likely, groupAgenda);
+        Leaders leaders = new Leaders(alerts, likely, causes, flapping, routes, groupResponses, groupAgenda);
+
         // teams
-        ConsequenceIndex index =
-                new ConsequenceIndex(session, alerts::life, causes::isHiddenForEverybody, delays, shown, recipients);
         TeamAgenda agenda = new TeamAgenda();
         TeamUpdates updates =
                 new TeamUpdates(alerts, session, index, agenda, escalations, delays, suppressions, paging, recipients);
-        TeamResponses teamResponses = new TeamResponses(alerts, session, index, updates, recipients);
+        TeamResponses teamResponses = new TeamResponses(alerts, session, index, updates);
         affected = new AffectedTeams(alerts, session, index, agenda, updates, recipients);
         routing = new AlertRouting(alerts, delays, escalations, affected);
 
@@ -158,7 +182,7 @@ final class MonitorParts {
                 session,
                 alerts,
                 (node, at) -> suppressions.nodeSilencedUntil(node, at) != null,
-                new OutageResponses(suppressions::silences, index::routing, teamResponses::acksFor),
+                new OutageResponses(suppressions::silences, index::routing, index::acksFor, several::heldBelow),
                 restored.interrupted());
         recoveries = new RecoveryPlanner(ofSession, settings.recovery(), session, alerts);
         notifications = new AlertNotifications(
@@ -166,6 +190,8 @@ final class MonitorParts {
                 session,
                 delays,
                 affected,
+                groupAgenda,
+                wording,
                 routing,
                 paging,
                 suppressions,
@@ -175,12 +201,31 @@ final class MonitorParts {
                 restored);
 
         // the loop
-        escalator = new AlertEscalator(alerts, shown, delays, escalations, paging, affected, outages, guesses);
+        escalator =
+                new AlertEscalator(alerts, shown, delays, escalations, paging, affected, outages, guesses, groupAgenda);
         suppressor =
                 new AlertSuppressor(alerts, session, shown, suppressions, expiry, flapping, escalator, notifications);
         assessor = new AlertAssessor(
                 alerts, session, evidence, new AlertLabels(session, ofSession.topology()), shown, delays, suppressor);
-        deadlines = new AlertDeadlines(alerts, assessor, suppressor, escalator, affected, outages, notifications);
+        AlertGroups groups = new AlertGroups(
+                alerts,
+                groupAgenda,
+                likely,
+                leaders,
+                groupResponses,
+                new RepairWait(evidence),
+                notifications::keepsIncidents);
+        guard = new PageGuard(
+                alerts,
+                new Justifications(
+                        session,
+                        alerts::life,
+                        new PromiseExceptions(session, alerts::life, this::silences),
+                        delays,
+                        recipients));
+        GuardReleases releases = new GuardReleases(cluster, alerts, guard, suppressor, groups, evidence, counters);
+        deadlines = new AlertDeadlines(
+                alerts, assessor, suppressor, escalator, affected, outages, groupAgenda, guard, notifications);
         NodeFailures nodeFailures = new NodeFailures(session, alerts);
         settleLoop = new SettleLoop(
                 cluster,
@@ -191,7 +236,8 @@ final class MonitorParts {
                 nodeFailures,
                 assessor,
                 suppressor,
-                new GuessReview(alerts, guesses, suppressor),
+                new GuessReview(alerts, guesses, groupAgenda, groups, suppressor, escalator),
+                releases,
                 escalator,
                 recoveries,
                 outages,
@@ -199,10 +245,12 @@ final class MonitorParts {
                 notifications,
                 counters);
         // the suppressor comes last, as it changes alerts in turn, and the others must have seen this change by then
-        List.of(notifications, outages, guesses, suppressor).forEach(alerts::addFollower);
+        List.of(notifications, outages, several, guesses, groupAgenda, wording, guard, releases, suppressor)
+                .forEach(alerts::addFollower);
 
         // responses
-        Acknowledgements acknowledgements = new Acknowledgements(alerts, teamResponses, outages);
+        Acknowledgements acknowledgements =
+                new Acknowledgements(alerts, teamResponses, outages, several, groupResponses, suppressor);
         RequestedEscalations requested = new RequestedEscalations(
                 alerts,
                 session,
@@ -263,5 +311,9 @@ final class MonitorParts {
                 removal,
                 counters,
                 time);
+    }
+
+    private SilenceIndex silences() {
+        return suppressions.silences();
     }
 }

@@ -10,6 +10,7 @@ import io.tocsin.model.Source;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.evidence.AlertSenders;
 import io.tocsin.monitor.evidence.InternalFindings;
+import io.tocsin.monitor.likely.StoredGuesses;
 import io.tocsin.monitor.readings.ClockFindings;
 import io.tocsin.store.ClusterSnapshot;
 import java.time.Instant;
@@ -115,8 +116,8 @@ final class MonitorRestore {
         parts.alerts.reassessMuted(now.plus(settings.session().defaultTtl()));
     }
 
-    /** Earlier versions stored a derived health among the reasons of an alert as if it were a reading. */
-    static ClusterSnapshot withDerivedAsText(ClusterSnapshot stored) {
+    /** Earlier versions stored a derived health among the reasons of an alert as if it were a reading, and let a guess suppress it. */
+    static ClusterSnapshot inPresentForm(ClusterSnapshot stored) {
         List<Life> open = stored.open().stream()
                 .map(life -> new Life(
                         life.alert(),
@@ -125,7 +126,7 @@ final class MonitorRestore {
                 .toList();
         return new ClusterSnapshot(
                         stored.epoch(),
-                        open,
+                        StoredGuesses.asGroups(open),
                         stored.lives(),
                         stored.sources(),
                         stored.fired(),

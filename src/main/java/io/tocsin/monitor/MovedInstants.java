@@ -123,7 +123,8 @@ final class MovedInstants {
                                 .toList(),
                         tracking.paging().moved(by),
                         tracking.episode() == null ? null : tracking.episode().moved(this::replace, by),
-                        tracking.responses()),
+                        tracking.responses(),
+                        tracking.group().moved(this::replace)),
                 life.because().stream().map(this::replace).toList());
     }
 

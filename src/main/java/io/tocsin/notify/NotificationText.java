@@ -7,6 +7,7 @@ import io.tocsin.model.AlertNames;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.EffectsText;
+import io.tocsin.model.GroupLink;
 import io.tocsin.model.Headline;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Limit;
@@ -217,6 +218,7 @@ public final class NotificationText {
         }
         if (over) {
             lines.add(sentence(ended(alert)));
+            afterword(alert).ifPresent(lines::add);
         } else if (notification.change() != ChangeKind.ACKNOWLEDGED) {
             lines.add(sentence(Text.cut(readableDetail(notification), MESSAGE)));
         }
@@ -262,7 +264,8 @@ public final class NotificationText {
         String said =
                 alert.message() + whenFired(alert).map(text -> "; " + text).orElse("");
         if (notification.change() == ChangeKind.RESOLVED && alert.resolution() != null) {
-            return said + ". Resolved: " + ended(alert);
+            return said + ". Resolved: " + ended(alert)
+                    + afterword(alert).map(text -> ". " + text).orElse("");
         }
         String detail = detail(notification);
         return detail.isEmpty() ? said : said + " (" + detail + ")";
@@ -291,7 +294,7 @@ public final class NotificationText {
     private static String readableDetail(Notification notification) {
         String detail = detail(notification);
         Alert alert = notification.alert();
-        if (notification.reason() == Reason.CONSEQUENCES && Incident.of(alert).count() > 0) {
+        if (notification.addsConsequences() && Incident.of(alert).count() > 0) {
             // the line of the consequences names them
             int count = AlertNames.consequencesToMention(alert);
             return count == 0 ? "" : Incident.GREW + Text.counted(count, "alert");
@@ -394,6 +397,11 @@ public final class NotificationText {
         return alert.resolution().because() + (value == null ? "" : ", now " + Text.number(value));
     }
 
+    /** What the resolution of an alert says of those that still fail, {@code Not back yet: shop fails}; empty if none does. */
+    public static Optional<String> afterword(Alert alert) {
+        return Optional.ofNullable(GroupLink.of(alert).afterword());
+    }
+
     /** The detail of the change as far as it says more than the alert; empty if it does not. */
     public static String detail(Notification notification) {
         String detail =
@@ -409,7 +417,7 @@ public final class NotificationText {
                             .replace(") (", "; ")
                     : detail;
         }
-        return detail.equals(alert.message().strip()) ? "" : detail;
+        return detail.equals(alert.message().strip()) || detail.equals(Suppression.CAUSE_HAS_FIRED) ? "" : detail;
     }
 
     /** A note that the notification is not recorded in the history yet; empty if it is. */

@@ -5,8 +5,8 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.GroupLink;
 import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.model.Transition;
@@ -98,7 +98,7 @@ final class ObservedChanges {
                 .filter(alert -> alert != null && needsAReceiver(alert))
                 .forEach(alert -> critical.add(title(alert)));
         step.transaction().notifications().stream()
-                .filter(one -> PlannedNotifications.includes(one) && one.reason() != Reason.CONSEQUENCES)
+                .filter(one -> PlannedNotifications.includes(one) && !one.addsConsequences())
                 .filter(one -> counts(one.alert()))
                 .forEach(later::add);
         reach(monitor.now());
@@ -117,7 +117,8 @@ final class ObservedChanges {
     private static boolean needsAReceiver(Alert alert) {
         return alert.severity() == Severity.CRITICAL
                 && alert.state() == AlertState.FIRING
-                && alert.suppression() == null;
+                && alert.suppression() == null
+                && !GroupLink.of(alert).follows();
     }
 
     private boolean counts(Alert alert) {
@@ -140,7 +141,7 @@ final class ObservedChanges {
 
     private void addDelivered(List<Delivery> deliveries) {
         List<Delivery> added = deliveries.stream()
-                .filter(one -> !one.continues() && one.notification().reason() != Reason.CONSEQUENCES)
+                .filter(one -> !one.continues() && !one.notification().addsConsequences())
                 .filter(one -> counts(one.notification().alert()))
                 .toList();
         delivered.addAll(added);

@@ -79,7 +79,8 @@ public final class Answers {
     }
 
     private static Command.Acknowledge acknowledgement(String alertId, Responder by) {
-        return new Command.Acknowledge(alertId, by.name(), "", null, by.receiver(), false, by.via(), false, by.asOf());
+        return new Command.Acknowledge(
+                alertId, by.name(), "", null, by.receiver(), false, by.via(), false, by.asOf(), by.shownAt());
     }
 
     /** Audits an answer that was not carried out, the same one at most once a minute. */

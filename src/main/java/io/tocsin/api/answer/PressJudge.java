@@ -4,6 +4,7 @@ import io.tocsin.api.answer.AnswerLinks.Link;
 import io.tocsin.api.answer.ButtonTokens.Token;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.Failure;
+import io.tocsin.cli.command.Reply;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Headline;
 import io.tocsin.model.Life;
@@ -93,7 +94,16 @@ public final class PressJudge implements ButtonPresses {
             id = token.message().firstId();
             // the server's clock may lag, but nobody presses before the message exists
             Instant asOf = token.message().isBefore(at) ? at : token.message().asOf();
-            by = new Responder(links.responder(receiver), true, way, null, null, null, receiver, asOf);
+            by = new Responder(
+                    links.responder(receiver),
+                    true,
+                    way,
+                    null,
+                    null,
+                    null,
+                    receiver,
+                    asOf,
+                    token.message().asOf());
             link = new Link(token.name(), id, by.name(), token.expires().plus(KEPT));
         }
 

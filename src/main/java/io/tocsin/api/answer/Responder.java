@@ -14,6 +14,7 @@ import java.time.Instant;
  * @param receiver name of the receiver whose service shows the answer already; null for none
  * @param via name of the receiver in whose message the answer was given; null if it is unknown
  * @param asOf when the answer was given, if a service has kept it since; null for now
+ * @param shownAt the time of the message that was answered; null if it is unknown
  */
 public record Responder(
         String name,
@@ -23,11 +24,12 @@ public record Responder(
         String request,
         String receiver,
         String via,
-        Instant asOf) {
+        Instant asOf,
+        Instant shownAt) {
     /** An answer that is given now. */
     public Responder(
             String name, boolean verified, Answer.Way way, String client, String request, String receiver, String via) {
-        this(name, verified, way, client, request, receiver, via, null);
+        this(name, verified, way, client, request, receiver, via, null, null);
     }
 
     /** An answer that was given at the receiver whose service shows it. */

@@ -15,7 +15,7 @@ import java.time.Duration;
  *     ({@code @silence_needs_subject})
  * @param waitAfterCause how long the consequence stays suppressed after the end of the cause, whatever its readings say
  *     ({@code @wait_after_cause(5m)}); null if its next reading decides
- * @param likely whether the link is only a guess, which hides nothing unless people are paged for the cause ({@code @likely})
+ * @param likely whether the link is only a guess, which groups the two alerts and suppresses neither ({@code @likely})
  */
 public record CauseLink(
         boolean notifiesAffected,
@@ -27,12 +27,9 @@ public record CauseLink(
 
     /**
      * The link between two alerts that two rules conclude. It holds back whatever one of them holds back, except that either may ask for
-     * the subject in a silence. A guess adds nothing to a certain link.
+     * the subject in a silence. Both are certain, or both are likely.
      */
     public CauseLink and(CauseLink other) {
-        if (likely != other.likely) {
-            return likely ? other : this;
-        }
         boolean waitsLonger = other.waitAfterCause == null
                 || waitAfterCause != null && waitAfterCause.compareTo(other.waitAfterCause) > 0;
         return new CauseLink(

@@ -235,6 +235,13 @@ final class AlertUpdate {
         return AlertPhase.of(state, suppression, isNormal());
     }
 
+    /** Whether it is critical, and its incident or its messages have gone on as those of its cause. */
+    boolean hasLostItsMessages() {
+        return symptom.severity() == Severity.CRITICAL
+                && incident != null
+                && (incident.id() == null || incident.continuedBy() != null);
+    }
+
     /** Begins a new incident if the last one went on as that of the cause. */
     void beginIncident() {
         if (incident != null && incident.id() == null) {
@@ -321,7 +328,8 @@ final class AlertUpdate {
                 affected,
                 paging,
                 episode,
-                before.tracking().responses());
+                before.tracking().responses(),
+                before.tracking().group());
         List<Because> reasons = new ArrayList<>(because.size());
         for (Because one : because) {
             reasons.add(one.under(ruleHash));

@@ -42,8 +42,10 @@ import java.util.Set;
  * <tr><td>firing</td><td>a person asks for the next one</td><td>firing, one level higher (escalated)</td></tr>
  * <tr><td>firing</td><td>a person's way is due again</td><td>unchanged (fired, to that way alone)</td></tr>
  * <tr><td>firing, acknowledged</td><td>an affected team is added, escalates or acknowledges for itself</td><td>unchanged (to that team alone)</td></tr>
- * <tr><td>firing</td><td>long after it fired, it becomes the likely cause of another alert</td><td>firing, level 0 (fired)</td></tr>
+ * <tr><td>firing</td><td>the alert that it follows in a group stands for it no longer</td><td>firing (fired)</td></tr>
+ * <tr><td>acknowledged</td><td>it outlasts the cause with which it was acknowledged</td><td>firing, level 0 (fired)</td></tr>
  * <tr><td>firing</td><td>a user acknowledges</td><td>acknowledged (acknowledged)</td></tr>
+ * <tr><td>firing</td><td>a user acknowledges another alert of its group, and was shown this one</td><td>acknowledged (acknowledged)</td></tr>
  * <tr><td>acknowledged</td><td>a user acknowledges again</td><td>unchanged</td></tr>
  * <tr><td>acknowledged</td><td>a user changes the duration</td><td>acknowledged, with another end</td></tr>
  * <tr><td>acknowledged</td><td>a user withdraws the acknowledgement</td><td>as if it expired</td></tr>
@@ -194,7 +196,9 @@ public final class Lifecycle {
         if (signal instanceof Signal.Findings findings) {
             return findings(update, findings, null, now);
         } else if (signal instanceof Signal.Acknowledge acknowledge) {
-            return acknowledge(alert, update, acknowledge, now);
+            return acknowledge(alert, update, acknowledge.at(now), acknowledge.detail());
+        } else if (signal instanceof Signal.ShareAck shared) {
+            return acknowledge(alert, update, shared.ack(), shared.ack().by() + ", together with " + shared.givenFor());
         } else if (signal instanceof Signal.Unacknowledge withdrawn) {
             return unacknowledge(life, update, withdrawn.via(), now);
         } else if (signal instanceof Signal.ChangeAck change) {
@@ -225,12 +229,8 @@ public final class Lifecycle {
                     Incident.GREW + more.count() + (more.count() == 1 ? " alert: " : " alerts: ") + more.consequences();
             return update.transition(ChangeKind.ROUTED, Reason.CONSEQUENCES, Cause.DEADLINE, detail)
                     .decision();
-        } else if (signal instanceof Signal.Renew renew) {
-            update.nextEscalationAt = null;
-            update.escalatedTo.clear();
-            update.restartEscalation();
-            return update.transition(ChangeKind.ROUTED, Reason.RELEASED, renew.cause(), "work has now begun to fail")
-                    .decision();
+        } else if (signal instanceof Signal.Release release) {
+            return release(update, release);
         } else if (signal instanceof Signal.Suppress suppress) {
             return suppress(update, suppress, now);
         } else if (signal instanceof Signal.Recover recover) {
@@ -461,7 +461,7 @@ public final class Lifecycle {
                 .decision();
     }
 
-    private static Decision acknowledge(Alert alert, AlertUpdate update, Signal.Acknowledge signal, Instant now) {
+    private static Decision acknowledge(Alert alert, AlertUpdate update, Ack ack, String detail) {
         if (update.state == AlertState.PENDING) {
             return refusePending(alert);
         }
@@ -469,9 +469,9 @@ public final class Lifecycle {
             return update.decision();
         }
         update.state = AlertState.ACKNOWLEDGED;
-        update.ack = signal.at(now);
+        update.ack = ack;
         Interruptions.forget(update);
-        return update.transition(ChangeKind.ACKNOWLEDGED, Cause.COMMAND, signal.detail(), signal.by(), List.of())
+        return update.transition(ChangeKind.ACKNOWLEDGED, Cause.COMMAND, detail, ack.by(), List.of())
                 .decision();
     }
 
@@ -569,6 +569,22 @@ public final class Lifecycle {
                 .decision();
     }
 
+    private static Decision release(AlertUpdate update, Signal.Release signal) {
+        if (update.ack != null) {
+            endAck(
+                    update,
+                    signal.cause(),
+                    "the acknowledgement by " + update.ack.by() + " was given for another alert");
+        }
+        if (signal.anew()) {
+            update.nextEscalationAt = null;
+            update.escalatedTo.clear();
+            update.restartEscalation();
+        }
+        return update.transition(ChangeKind.ROUTED, Reason.RELEASED, signal.cause(), signal.detail())
+                .decision();
+    }
+
     private static Decision suppress(AlertUpdate update, Signal.Suppress signal, Instant now) {
         Suppression before = update.suppression;
         Suppression next = signal.suppression();
@@ -578,10 +594,17 @@ public final class Lifecycle {
         if (next == null) {
             update.setHistory(update.history.steady());
             update.suppression = null;
+            if (update.ack != null && before.kind() == Suppression.Kind.CONSEQUENCE && update.hasLostItsMessages()) {
+                // the last word of those messages is that the cause has resolved
+                endAck(
+                        update,
+                        signal.cause(),
+                        "the acknowledgement by " + update.ack.by() + " has ended with the cause");
+            }
             Interruptions.released(update, before, now);
             update.beginIncident();
-            return update.transition(
-                            ChangeKind.ROUTED, before.over(signal.end()), signal.cause(), before.ended(signal.end()))
+            String detail = signal.end() == null ? Suppression.CAUSE_HAS_FIRED : before.ended(signal.end());
+            return update.transition(ChangeKind.ROUTED, before.over(signal.end()), signal.cause(), detail)
                     .decision();
         }
         if (next.kind() == Suppression.Kind.FLAPPING) {

@@ -162,6 +162,13 @@ public sealed interface Signal {
      */
     record Unacknowledge(String via) implements Signal {}
 
+    /**
+     * The acknowledgement of another alert covers this one too.
+     *
+     * @param givenFor the name of that alert
+     */
+    record ShareAck(Ack ack, String givenFor) implements Signal {}
+
     /** The acknowledgement may have expired. */
     record CheckAckExpiry() implements Signal {}
 
@@ -252,11 +259,13 @@ public sealed interface Signal {
     record MoreConsequences(int count, String consequences) implements Signal {}
 
     /**
-     * An old alert has become the likely cause of a new fault, so it is announced again and escalates from level 0.
+     * The alert pages by itself from now on, as no other alert stands for it any longer. An acknowledgement ends with that.
      *
-     * @param cause what has triggered that
+     * @param detail one line for people
+     * @param anew whether its escalation begins at level 0, instead of being where it would have got alone
+     * @param cause what made this known
      */
-    record Renew(Cause cause) implements Signal {}
+    record Release(String detail, boolean anew, Cause cause) implements Signal {}
 
     /**
      * Whether the rules ask for a flap detection of the alert.
@@ -269,7 +278,7 @@ public sealed interface Signal {
      * What suppresses the alert at present.
      *
      * @param suppression null if nothing does
-     * @param end how the suppression before has ended; null if one goes on
+     * @param end how the suppression before has ended; null if one goes on, or if it was the wait for a likely cause that has fired
      * @param cause what made this known
      */
     record Suppress(Suppression suppression, Suppression.End end, Cause cause) implements Signal {}

@@ -1,11 +1,8 @@
 package io.tocsin.monitor.causes;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Suppression;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -18,10 +15,7 @@ import java.util.function.Function;
 public record CauseChain(List<Life> members) {
 
     /** A longer chain is cut off, which also ends a circle. */
-    static final int LONGEST = 12;
-
-    /** All alerts of one fault have fired within this time: they begin within five minutes, and few holds are longer. */
-    public static final Duration SPREAD = Duration.ofMinutes(10);
+    private static final int LONGEST = 12;
 
     /**
      * The chain that begins with an alert. It ends below a cause that has been repaired.
@@ -41,18 +35,8 @@ public record CauseChain(List<Life> members) {
         return new CauseChain(members);
     }
 
-    Life cause() {
-        return members.get(0);
-    }
-
     /** The last member. */
     public Life top() {
         return members.get(members.size() - 1);
-    }
-
-    /** Whether the top has had its severity for so long that its page cannot be about an alert, as a disk that stood at 96 % for a day. */
-    public boolean isOldFor(Alert alert, Instant now) {
-        return top().severeSince().plus(Incident.ONE_OUTAGE).isBefore(alert.since())
-                || top().severeSince().plus(SPREAD).isBefore(now);
     }
 }

@@ -93,7 +93,7 @@ public final class CauseFinder {
                 return consequenceOf(cause, links, now);
             }
         }
-        if (before != null && before.kind() == Suppression.Kind.CONSEQUENCE && !before.likely()) {
+        if (before != null && before.kind() == Suppression.Kind.CONSEQUENCE) {
             return afterItsCause(life, trigger, links.containsKey(before.id()), now);
         }
         // an alert that was silenced until it was back to normal waits for no cause: it stays suppressed

@@ -28,20 +28,19 @@ public final class CauseLinks {
 
     /** The certain links from an alert to its causes, by the id of the cause. */
     public Map<String, CauseLink> causes(String alertId) {
-        return counted(alertId, false);
+        return counted(alertId, session.concluded().links(alertId));
     }
 
     /** The same for the {@linkplain CauseLink#likely likely} ones. */
     Map<String, CauseLink> guesses(String alertId) {
-        return counted(alertId, true);
+        return counted(alertId, session.concluded().likelyLinks(alertId));
     }
 
     /**
-     * The links from an alert to its causes, by the id of the cause. Left out are the failures of nodes that have reported again, the
-     * expired sources of inhibitions, and links that must not put one alert of Prometheus below another.
+     * Some links of an alert without the failures of nodes that have reported again, the expired sources of inhibitions, and links that
+     * must not put one alert of Prometheus below another.
      */
-    private Map<String, CauseLink> counted(String alertId, boolean likely) {
-        Map<String, CauseLink> named = session.concluded().links(alertId);
+    private Map<String, CauseLink> counted(String alertId, Map<String, CauseLink> named) {
         if (named.isEmpty()) {
             return named;
         }
@@ -49,8 +48,7 @@ public final class CauseLinks {
         Map<String, CauseLink> counted = new HashMap<>(4);
         named.forEach((id, link) -> {
             Life cause = open.apply(id);
-            boolean isVoid = link.likely() != likely
-                    || hasReportedAgain(cause)
+            boolean isVoid = hasReportedAgain(cause)
                     || link.inhibition() && isExpiredSource(cause, life)
                     || link.notWithinPrometheus() && isFromPrometheus(life) && leadsToPrometheus(id);
             if (!isVoid) {
@@ -79,9 +77,10 @@ public final class CauseLinks {
         Life life = open.apply(alertId);
         while (life != null && !isFromPrometheus(life)) {
             Alert alert = life.alert();
-            life = seen.add(alert.id()) && Suppression.isConsequence(alert)
-                    ? open.apply(alert.suppression().id())
-                    : null;
+            String above = Suppression.isConsequence(alert)
+                    ? alert.suppression().id()
+                    : life.link().leaderId();
+            life = seen.add(alert.id()) && above != null ? open.apply(above) : null;
         }
         return life != null;
     }

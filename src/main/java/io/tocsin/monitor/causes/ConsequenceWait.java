@@ -103,7 +103,7 @@ public final class ConsequenceWait {
 
     /**
      * The wait that the rule has asked for, which goes on while the alert has no fresh readings. For example, the slope of a cleaned disk
-     * still rises for five minutes, and is unknown for longer after a restart. After a guess, it ends on time in any case.
+     * still rises for five minutes, and is unknown for longer after a restart.
      *
      * @param from when it begins, unless it is running
      */
@@ -113,7 +113,7 @@ public final class ConsequenceWait {
         }
         Instant since = before.awaitsReading() ? before.since() : from;
         Instant until = since.plus(before.waitAfter());
-        return until.isAfter(now) || life.alert().stale() && !before.likely() ? before.lasting(since, until) : null;
+        return until.isAfter(now) || life.alert().stale() ? before.lasting(since, until) : null;
     }
 
     private Instant endOfWait(Life life, Instant now) {

@@ -1,7 +1,6 @@
 package io.tocsin.monitor.causes;
 
 import io.tocsin.evaluate.RuleSession;
-import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.model.Cause;
 import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Decision;
@@ -9,7 +8,6 @@ import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -17,8 +15,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Notes the alerts that have changed, and finds those at or below them whose likely causes have to be looked at again. */
+/** Notes the alerts that have changed, and finds those at or below them whose wait for a likely cause has to be looked at again. */
 public final class GuessAgenda implements AlertFollower {
 
     private final RuleSession session;
@@ -52,11 +51,15 @@ public final class GuessAgenda implements AlertFollower {
         Deque<String> next = new ArrayDeque<>(changed);
         while (!next.isEmpty()) {
             String id = next.poll();
-            Collection<CauseLink> links = session.concluded().links(id).values();
-            if (alerts.life(id) != null && (isHeldByGuess(id) || links.stream().anyMatch(CauseLink::likely))) {
-                causeCounts.put(id, links.size());
+            if (isHeldByGuess(id)
+                    || alerts.life(id) != null
+                            && !session.concluded().likelyLinks(id).isEmpty()) {
+                causeCounts.put(id, session.concluded().likelyLinks(id).size());
             }
-            session.concluded().consequences(id).stream().filter(changed::add).forEach(next::add);
+            Stream.of(session.concluded().consequences(id), session.concluded().likelyConsequences(id))
+                    .flatMap(Set::stream)
+                    .filter(changed::add)
+                    .forEach(next::add);
         }
         changed.clear();
         // of two alerts that explain each other, the one that people know stays the cause

@@ -6,13 +6,15 @@ import io.tocsin.model.Life;
 import io.tocsin.model.StateHistory;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.alert.Deadlines;
+import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.silence.SilenceIndex;
 import java.time.Instant;
 
 /** Finds what suppresses an alert: a silence or maintenance, else the alert that is its cause, else that it flaps. */
 public final class SuppressionFinder {
     private final CauseFinder causes;
-    private final LikelyCauses guesses;
+    private final LikelyLinks guesses;
+    private final SeveralNodes several;
     private final GuessAgenda postponed;
     private final SilencedNodes nodes;
     private SilenceIndex silences;
@@ -25,13 +27,15 @@ public final class SuppressionFinder {
 
     public SuppressionFinder(
             CauseFinder causes,
-            LikelyCauses guesses,
+            LikelyLinks guesses,
+            SeveralNodes several,
             GuessAgenda postponed,
             SilencedNodes nodes,
             SilenceIndex silences) {
         this.nodes = nodes;
         this.causes = causes;
         this.guesses = guesses;
+        this.several = several;
         this.postponed = postponed;
         this.silences = silences;
     }
@@ -77,12 +81,14 @@ public final class SuppressionFinder {
     /**
      * What suppresses an alert at present; null if nothing does.
      *
-     * @param settled whether the rules have seen all changes of alerts; until then, a likely cause neither begins nor ends
+     * @param settled whether the rules have seen all changes of alerts; until then, the wait for a likely cause neither begins nor ends
      */
     public Suppression find(Life life, Cause cause, boolean settled, Instant now) {
         Suppression before = life.alert().suppression();
-        Suppression present = silence(life.alert(), now);
-        if (present == null) {
+        // whatever has held back an alert that the guard has released may be wrong again
+        boolean isReleased = life.link().released();
+        Suppression present = isReleased ? silences.find(life.alert(), now) : silence(life.alert(), now);
+        if (present == null && !isReleased) {
             present =
                     causesKnown || before == null || !before.isByAlert() ? byCause(life, cause, settled, now) : before;
         }
@@ -104,8 +110,11 @@ public final class SuppressionFinder {
     }
 
     private Suppression byCause(Life life, Cause trigger, boolean settled, Instant now) {
-        Suppression certain =
-                causes.find(life, trigger, other -> nodes.mayHide(other.alert(), life.alert(), silences, now), now);
+        Suppression certain = causes.find(
+                life,
+                trigger,
+                other -> nodes.mayHide(other.alert(), life.alert(), silences, now) && several.mayHide(other, life, now),
+                now);
         if (certain != null && certain.kind() == Suppression.Kind.CONSEQUENCE) {
             return certain;
         }
@@ -113,19 +122,20 @@ public final class SuppressionFinder {
             postponed.changed(life.alert().id());
         }
         Suppression guess = settled
-                ? guesses.find(life, trigger, other -> silence(other, now) != null, now)
+                ? guesses.awaited(life, other -> silence(other, now) != null, now)
                 : life.alert().suppression();
         return guess != null && guess.likely() ? guess : certain;
     }
 
-    /** How the suppression of an alert has ended that {@link #find} finds no longer. */
+    /** How the suppression of an alert has ended that {@link #find} finds no longer; null if it has waited for a likely cause that has fired. */
     public Suppression.End end(Life life, Instant now) {
         Suppression before = life.alert().suppression();
         return switch (before.kind()) {
             case SILENCE, MAINTENANCE ->
                 silences.isInForce(before.id(), now) ? Suppression.End.NO_LONGER_APPLIES : Suppression.End.OVER;
             case CONSEQUENCE -> causes.end(life, now);
-            case POSSIBLE_CONSEQUENCE, FLAPPING -> Suppression.End.OVER;
+            case POSSIBLE_CONSEQUENCE -> before.likely() && guesses.hasWaitedFor(life) ? null : Suppression.End.OVER;
+            case FLAPPING -> Suppression.End.OVER;
         };
     }
 

@@ -48,6 +48,7 @@ public final class AlertEvidence {
     private static final Duration REPEATED_WITHIN = Duration.ofMinutes(1);
 
     private final RuleSession session;
+    private final ProbePasses passes;
     private final SessionSettings settings;
     private final Instant startedAt;
 
@@ -71,6 +72,7 @@ public final class AlertEvidence {
     public AlertEvidence(RuleSet rules, RuleSession session, SessionSettings settings, Instant restoredAt) {
         this.rules = rules;
         this.session = session;
+        this.passes = new ProbePasses(session.lookup());
         this.settings = settings;
         this.startedAt = session.now();
         this.restoredAt = restoredAt;
@@ -353,7 +355,8 @@ public final class AlertEvidence {
      * hold but does not say of which series, or all while the alert waits for a reading after the end of its cause.
      */
     public List<Because> awaited(Life life, Instant now) {
-        if (awaitsReading(life)) {
+        if (awaitsReading(life)
+                || life.tracking().group().repair() != null && life.tracking().clearSince() == null) {
             return life.because();
         }
         List<Because> lost = LostEvidence.of(life);
@@ -681,5 +684,10 @@ public final class AlertEvidence {
         List<Object> facts = new ArrayList<>();
         life.because().forEach(because -> facts.addAll(because.facts()));
         return facts;
+    }
+
+    /** When the probes last passed. */
+    public ProbePasses passes() {
+        return passes;
     }
 }

@@ -6,6 +6,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Finding;
+import io.tocsin.model.Incident;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
@@ -54,6 +55,9 @@ public final class InternalFindings {
     /** A person keeps recovery actions from a node. The subject is the node. */
     public static final String RECOVERY_OFF = "recovery_off";
 
+    /** The guard has released pages that were held back without a reason. The subject is the cluster. */
+    public static final String PAGE_HELD_BACK = "page_held_back";
+
     /** The clock of one node is wrong. The subject is the node. */
     public static final String CLOCK_NODE = "node_clock";
 
@@ -73,7 +77,8 @@ public final class InternalFindings {
             BEHIND_LABEL,
             DEPENDS_ON_LABEL,
             MEMBER_PROBLEM,
-            RECOVERY_OFF);
+            RECOVERY_OFF,
+            PAGE_HELD_BACK);
     public static final RuleRef TELEMETRY = new RuleRef("Tocsin checks telemetry", "(built in)", 0);
 
     private InternalFindings() {}
@@ -178,6 +183,21 @@ public final class InternalFindings {
                 .info(Text.clean(Text.cut(mistake.getValue(), 600)))
                 .runbook(type.equals(BEHIND_LABEL) ? "docs/runbooks/behind.md" : "docs/runbooks/likely.md");
         return new Standing(finding, TELEMETRY, List.of(), 0);
+    }
+
+    /** The finding while some alerts are open that the guard has released; null if there are none. */
+    public static Standing pageHeldBack(String cluster, List<Alert> released) {
+        if (released.isEmpty()) {
+            return null;
+        }
+        String others = released.size() == 1 ? "" : " and " + Text.counted(released.size() - 1, "other alert");
+        Finding finding = Finding.ofCluster(PAGE_HELD_BACK, cluster)
+                .warning("Tocsin held back " + Text.clean(Text.cut(Incident.name(released.get(0)), 200)) + others
+                        + " without a reason; this is a bug, so please report it with the output of ./tocsin why "
+                        + released.get(0).id())
+                .runbook("docs/runbooks/built-in/page_held_back.md");
+        return new Standing(
+                finding, new RuleRef("Tocsin checks the pages that it holds back", "(built in)", 0), List.of(), 0);
     }
 
     public static AlertKey recoveryOffKey(String cluster, String node) {

@@ -125,6 +125,7 @@ final class LaneMeters {
         totals.merge("timings|too many operations", (double) counters.refusedTimings(), Double::sum);
         totals.merge("timings|late", (double) counters.lateTimings(), Double::sum);
         totals.merge("escalations|all", (double) counters.droppedEscalations(), Double::sum);
+        totals.merge("guard|all", (double) counters.guardReleases(), Double::sum);
         totals.merge("faults|all", (double) counters.faults().size(), Double::sum);
         monitor.session()
                 .conclusions()
@@ -169,6 +170,11 @@ final class LaneMeters {
                 counter("tocsin_alert_transitions_total", "Changes of alerts by kind", Tags.of("kind", value));
             case "timings" ->
                 counter("tocsin_timings_refused_total", "Timings not counted, by reason", Tags.of("reason", value));
+            case "guard" ->
+                counter(
+                        "tocsin_guard_releases_total",
+                        "Critical alerts that were released after five minutes without a reason to hold them back",
+                        Tags.empty());
             case "escalations" ->
                 counter(
                         "tocsin_escalations_dropped_total",

@@ -1,7 +1,6 @@
 package io.tocsin.monitor.notifications;
 
 import io.tocsin.evaluate.RuleSession;
-import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Cause;
 import io.tocsin.model.Incident;
@@ -17,6 +16,8 @@ import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.causes.SuppressionFinder;
 import io.tocsin.monitor.escalation.PagingReview;
 import io.tocsin.monitor.escalation.RowDelays;
+import io.tocsin.monitor.likely.GroupAgenda;
+import io.tocsin.monitor.likely.GroupWording;
 import io.tocsin.monitor.plan.IncidentTable;
 import io.tocsin.monitor.plan.Notices;
 import io.tocsin.monitor.plan.Rerouting;
@@ -33,6 +34,7 @@ import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.ClusterSnapshot;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -58,6 +60,7 @@ public final class AlertNotifications implements AlertFollower {
     private final IncidentTable incidents;
     private final SharedIncidents sharedIncidents;
     private final NotificationPipeline pipeline;
+    private final GroupAgenda groups;
     private OutputSettings outputs;
 
     public AlertNotifications(
@@ -65,6 +68,8 @@ public final class AlertNotifications implements AlertFollower {
             RuleSession session,
             RowDelays delays,
             AffectedTeams affected,
+            GroupAgenda groups,
+            GroupWording wording,
             AlertRouting routing,
             PagingReview paging,
             SuppressionFinder suppressions,
@@ -77,6 +82,7 @@ public final class AlertNotifications implements AlertFollower {
 
         this.reminders = new Reminders(delays::routes);
         this.paging = paging;
+        this.groups = groups;
         this.routing = routing;
         this.suppressions = suppressions;
         this.changes = changes;
@@ -86,14 +92,19 @@ public final class AlertNotifications implements AlertFollower {
         this.incidentReceivers = new HashSet<>(outputs.incidentReceivers());
         this.updatingReceivers = new HashSet<>(outputs.updatingReceivers());
         this.incidents = new IncidentTable(
-                id -> session.concluded().consequences(id),
-                id -> session.concluded().links(id).size(),
-                id -> session.concluded().links(id).values().stream().allMatch(CauseLink::likely),
-                alerts::life,
-                alerts::replaceAndStore);
+                id -> session.concluded().consequences(id), wording::effects, alerts::life, alerts::replaceAndStore);
         this.sharedIncidents = new SharedIncidents(alerts::life, incidentReceivers, restored.open());
         this.pipeline = new NotificationPipeline(
-                session, delays, affected, incidents, sharedIncidents, incidentReceivers, updatingReceivers);
+                session,
+                delays,
+                affected,
+                alerts::life,
+                groups,
+                wording,
+                incidents,
+                sharedIncidents,
+                incidentReceivers,
+                updatingReceivers);
         for (Life life : restored.open()) {
             reminders.planned(life);
             paging.changed(life);
@@ -103,11 +114,22 @@ public final class AlertNotifications implements AlertFollower {
     /** Plans the notifications of the step that is being built. */
     public void plan(Instant now) {
         incidents.passOn(cause -> notified(cause, now), incidentReceivers, now);
-        for (StepBuilder.ChangedAlert alert : alerts.step().alerts(alerts::life)) {
+        List<StepBuilder.ChangedAlert> changed = new ArrayList<>(alerts.step().alerts(alerts::life));
+        // what a follower is to say depends on what its leader and its cause have said
+        changed.sort(Comparator.comparing(one -> one.life.link().follows()
+                ? 1 + session.concluded().likelyLinks(one.life.alert().id()).size()
+                : 0));
+        for (StepBuilder.ChangedAlert alert : changed) {
             rememberNotified(alert, changes.named(alert.life, alert.transitions(), this::nodesBehind, now));
             pipeline.run(alert, alerts.step(), life -> rememberNotified(alert, life), recipients.get(), outputs, now);
             paging.planned(alert.life, now);
         }
+        groups.endStep();
+    }
+
+    /** Whether a receiver keeps incidents, as PagerDuty does. */
+    public boolean keepsIncidents(String receiver) {
+        return incidentReceivers.contains(receiver);
     }
 
     /** The nodes that an alert about several lists, or else those of its consequences. */

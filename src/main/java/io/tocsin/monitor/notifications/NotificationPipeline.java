@@ -2,12 +2,19 @@ package io.tocsin.monitor.notifications;
 
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.GroupLink;
+import io.tocsin.model.GroupState;
+import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Route;
+import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Transition;
 import io.tocsin.monitor.escalation.RowDelays;
+import io.tocsin.monitor.likely.GroupAgenda;
+import io.tocsin.monitor.likely.GroupWording;
 import io.tocsin.monitor.plan.Addressing;
+import io.tocsin.monitor.plan.FollowerNotices;
 import io.tocsin.monitor.plan.IncidentTable;
 import io.tocsin.monitor.plan.MessageGroups;
 import io.tocsin.monitor.plan.NewLabelNotices;
@@ -26,7 +33,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * The stages by which the changes of an alert become notifications; {@link #run} lists them in their order. Before them, the rules
@@ -37,6 +46,9 @@ final class NotificationPipeline {
     private final RuleSession session;
     private final RowDelays delays;
     private final AffectedTeams affected;
+    private final Function<String, Life> open;
+    private final GroupAgenda groups;
+    private final GroupWording wording;
     private final IncidentTable incidents;
     private final SharedIncidents sharedIncidents;
     private final MessageGroups messageGroups;
@@ -48,6 +60,9 @@ final class NotificationPipeline {
             RuleSession session,
             RowDelays delays,
             AffectedTeams affected,
+            Function<String, Life> open,
+            GroupAgenda groups,
+            GroupWording wording,
             IncidentTable incidents,
             SharedIncidents sharedIncidents,
             Set<String> incidentReceivers,
@@ -55,6 +70,9 @@ final class NotificationPipeline {
         this.session = session;
         this.delays = delays;
         this.affected = affected;
+        this.open = open;
+        this.groups = groups;
+        this.wording = wording;
         this.incidents = incidents;
         this.sharedIncidents = sharedIncidents;
         this.messageGroups = new MessageGroups(incidentReceivers, updatingReceivers);
@@ -89,8 +107,8 @@ final class NotificationPipeline {
                 step.stepNames(alert.life, routes, session.concluded().labelSetRows(id));
         new NotificationPlanner(notices, step.unplanned(transitions), stepNames)
                 .plan(delays.delayedNames(id), updatingReceivers, incidentReceivers);
+        Predicate<String> isPhone = one -> outputs.traitsOf(one).filter().goesToPhone();
         if (!alert.life.tracking().affected().isEmpty()) {
-            Predicate<String> isPhone = one -> outputs.traitsOf(one).filter().goesToPhone();
             new TeamNotifications(notices, incidentReceivers, isPhone).plan(transitions, step.teamChanges(id));
         }
         NewLabelNotices.plan(notices, step.routesBeforeLabels(id), incidentReceivers);
@@ -100,13 +118,17 @@ final class NotificationPipeline {
             new StandIns(notices, incidentReceivers).plan();
         }
 
+        UnaryOperator<Life> inGroup = asFollower(notices, alert.life, !transitions.isEmpty(), now);
+
         // Timing: personal delays, quiet hours and reminders
         Addressing.Addressed addressed = Addressing.address(
                 notices, this::changesInPlace, one -> outputs.traitsOf(one).filter(), affected::shownTo);
-        store.accept(addressed.life());
+        store.accept(mentioning(
+                inGroup.apply(addressed.life()), notices.shownTo(incidentReceivers::contains, isPhone), now));
+        groups.planned(alert.life, now);
 
         // Grouping: one incident and one message for similar alerts
-        List<Notification> grouped = sharedIncidents.plan(addressed.life(), addressed.notifications()).stream()
+        List<Notification> grouped = sharedIncidents.plan(alert.life, addressed.notifications()).stream()
                 .map(one -> addressed.ungrouped().contains(one.receiver()) ? one : messageGroups.plan(one, grouping))
                 .toList();
 
@@ -117,6 +139,43 @@ final class NotificationPipeline {
             delays.skipped(alert.life, now).forEach(step::send);
         }
         step.sendReport(alert.life, recipients, now);
+    }
+
+    /** Quietens the notices of an alert that follows another one; returns what that changes of the alert. */
+    private UnaryOperator<Life> asFollower(Notices notices, Life life, boolean hasChanged, Instant now) {
+        GroupLink link = life.link();
+        if (!link.follows()) {
+            return UnaryOperator.identity();
+        }
+        Life leader = open.apply(link.leaderId());
+        if (leader != null
+                && groups.isFresh(life)
+                && !groups.isFresh(leader)
+                && !leader.tracking().group().mentions().named().containsKey(ShownAlert.of(life.alert()))) {
+            incidents.grew(link.leaderId(), now);
+        }
+        UnaryOperator<Life> change =
+                new FollowerNotices(notices, leader, open.apply(link.causeId()), incidentReceivers).plan(hasChanged);
+        return planned -> {
+            Life changed = change.apply(planned);
+            if (changed.link().sharesIncident() && !link.sharesIncident()) {
+                sharedIncidents.share(leader);
+            }
+            return changed;
+        };
+    }
+
+    /** The alert that remembers which other alerts its messages to some receivers have named, and when. */
+    private Life mentioning(Life life, List<String> receivers, Instant now) {
+        if (receivers.isEmpty() || life.alert().incident() == null) {
+            return life;
+        }
+        List<ShownAlert> named = wording.named(life);
+        GroupState state = life.tracking().group();
+        boolean standsForOthers = !named.isEmpty()
+                || life.link().follows()
+                || life.alert().node() == null && Incident.of(life.alert()).count() > 0;
+        return standsForOthers ? life.with(state.with(state.mentions().after(receivers, named, now))) : life;
     }
 
     private Set<Route> groupingRoutes(Life life, Recipients recipients, Instant now) {
@@ -134,7 +193,14 @@ final class NotificationPipeline {
             return life;
         }
         Life shown = incidents.withConsequences(life);
-        boolean joins = !grouping.isEmpty() && has(transitions, ChangeKind.FIRED);
+        // 500 sites that are let go by the alert of their database are still one incident
+        boolean hasLeftIncident =
+                life.link().causeId() != null || life.tracking().group().waitAfter() != null;
+        boolean opens = life.link().follows()
+                ? life.tracking().group().overdue()
+                : has(transitions, ChangeKind.FIRED) && life.tracking().heard().isEmpty()
+                        || hasLeftIncident && groups.isFresh(life);
+        boolean joins = !grouping.isEmpty() && opens;
         return sharedIncidents.shared(joins ? sharedIncidents.join(shown, grouping, now) : shown);
     }
 

@@ -15,9 +15,12 @@ import io.tocsin.model.Outage;
 import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
+import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Source;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Suppression;
+import io.tocsin.monitor.coverage.ResponseCoverage;
+import io.tocsin.monitor.coverage.SeveralNodes;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -45,7 +48,6 @@ final class NodeLosses {
     private static final String SILENCE = "node_silent";
     private static final Set<String> LOSSES = Set.of(FAILURE, SILENCE);
     private static final Set<String> CHECKS = Set.of("health_check_failed", "health_check_timeout");
-    private static final Set<String> PLACES = Set.of("nodes_silent", "nodes_unreachable");
 
     private final RuleSession session;
     private final Function<String, Life> open;
@@ -74,7 +76,7 @@ final class NodeLosses {
 
     /** The same, or about those of one observer. */
     static boolean isAboutSeveral(Alert alert) {
-        return PLACES.contains(alert.alertType());
+        return SeveralNodes.isPlace(alert);
     }
 
     /** Whether somebody has been notified of an alert. */
@@ -145,6 +147,25 @@ final class NodeLosses {
     /** Whether a node is suspected only because its exporter has stopped, so that a warning {@code node_silent} is coming. */
     static boolean isFallingSilent(Loss loss) {
         return loss.suspected() && failedChecks(loss.life()).allMatch(NodeLosses::isRefusedScrape);
+    }
+
+    /** Whether a lost server still accepts or refuses connections, so that only its data is missing. */
+    boolean answers(Loss loss) {
+        Source source = session.sources().node(loss.node());
+        return isFallingSilent(loss) || source != null && !source.heard() && !source.silent();
+    }
+
+    /** A loss as a message about its outage shows it: as a server that went down, or as one that stopped reporting. */
+    ShownAlert shownAs(Loss loss, Severity severity) {
+        boolean hasFailed = loss.life().alert().alertType().equals(FAILURE);
+        return ResponseCoverage.server(!hasFailed && answers(loss) ? SILENCE : FAILURE, loss.node(), severity);
+    }
+
+    /** The severity that a loss has, or is about to get. */
+    Severity severity(Loss loss) {
+        return loss.suspected()
+                ? Objects.requireNonNullElse(expectedSeverity(loss), Severity.INFO)
+                : loss.life().alert().severity();
     }
 
     private static boolean isFailing(Loss loss) {

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,24 @@ record OutageAdmission(AlertRegistry alerts, NodeLosses losses, OutageResponses 
         followResponses(outage, now);
         return responses.cover(outage, alertOf(outage), loss, losses, now)
                 && (wasItsServer || quietSince(outage) == null);
+    }
+
+    /**
+     * The servers that have to leave an outage now that one of them has a worse alert. If that is news for somebody who has responded, the
+     * others go with it that are about to get the same alert, provided that they make an outage of their own.
+     */
+    Set<String> outgrown(TrackedOutage outage, Loss worse, Instant now) {
+        followResponses(outage, now);
+        Life life = alertOf(outage);
+        if (outage.responses.isEmpty() || !responses.isOutgrown(outage, life, worse, losses, now)) {
+            return Set.of();
+        }
+        Set<String> all = outage.down.stream()
+                .map(node -> losses.of(node, now))
+                .filter(loss -> loss != null && responses.isOutgrown(outage, life, loss, losses, now))
+                .map(Loss::node)
+                .collect(Collectors.toSet());
+        return all.size() >= TrackedOutage.FEWEST ? all : Set.of(worse.node());
     }
 
     /** Whether each response was given for a server. Any other one has to wait for its alert, which says whom it would reach. */

@@ -8,11 +8,14 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
 import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Severity;
+import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Silence;
+import io.tocsin.monitor.coverage.ResponseCoverage;
 import io.tocsin.silence.SilenceIndex;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,12 +38,11 @@ import java.util.stream.Stream;
  * earlier release has stored, was given for the servers that the outage has at that moment.
  */
 public final class OutageResponses {
-    private static final String ACK = "ack ";
-    private static final String SILENCE = "silence ";
 
     private final Supplier<SilenceIndex> silences;
     private final Function<Alert, OutageResponse.Routing> routing;
     private final BiFunction<Life, Life, Set<Ack>> teamAcks;
+    private final BiFunction<String, Instant, List<Alert>> heldBelow;
 
     /**
      * For one cluster.
@@ -48,11 +50,14 @@ public final class OutageResponses {
      * @param silences gives the silences in force
      * @param routing gives whom an open alert would reach by itself
      * @param teamAcks gives those acknowledgements of a cause's teams that would hold for a further consequence
+     * @param heldBelow as {@link io.tocsin.monitor.coverage.SeveralNodes#heldBelow}
      */
     public OutageResponses(
             Supplier<SilenceIndex> silences,
             Function<Alert, OutageResponse.Routing> routing,
-            BiFunction<Life, Life, Set<Ack>> teamAcks) {
+            BiFunction<Life, Life, Set<Ack>> teamAcks,
+            BiFunction<String, Instant, List<Alert>> heldBelow) {
+        this.heldBelow = heldBelow;
         this.silences = silences;
         this.routing = routing;
         this.teamAcks = teamAcks;
@@ -61,14 +66,16 @@ public final class OutageResponses {
     /** Records an acknowledgement for the servers that the outage had at {@code asOf}, in place of an earlier one of the same person. */
     void acknowledged(
             TrackedOutage outage,
+            Life life,
             String by,
             List<List<LabelMatcher>> matchers,
             NodeLosses losses,
             Instant asOf,
             Instant now) {
         List<OutageResponse> others = new ArrayList<>(outage.responses);
-        others.removeIf(one -> one.id().equals(ACK + by));
-        others.add(given(ACK + by, matchers, outage, losses, asOf.isBefore(now) ? asOf : null, now));
+        others.removeIf(one -> one.id().equals(OutageResponse.idOfAck(by)));
+        others.add(given(
+                OutageResponse.idOfAck(by), matchers, outage, life, losses, asOf.isBefore(now) ? asOf : null, now));
         outage.responses = List.copyOf(others);
     }
 
@@ -79,14 +86,14 @@ public final class OutageResponses {
      */
     void follow(TrackedOutage outage, Life life, NodeLosses losses, Instant now) {
         Map<String, List<List<LabelMatcher>>> standing = new TreeMap<>();
-        acksOf(life).forEach(ack -> standing.put(ACK + ack.by(), List.of()));
+        acksOf(life).forEach(ack -> standing.put(OutageResponse.idOfAck(ack.by()), List.of()));
         silencesOf(outage, life, now)
                 .forEach(one -> standing.put(
-                        SILENCE + one.id(),
+                        OutageResponse.idOfSilence(one.id()),
                         one.accountMatchers().isEmpty() ? List.of() : List.of(one.accountMatchers())));
         List<OutageResponse> responses = new ArrayList<>(outage.responses);
         responses.removeIf(one -> standing.remove(one.id()) == null);
-        standing.forEach((id, matchers) -> responses.add(given(id, matchers, outage, losses, null, now)));
+        standing.forEach((id, matchers) -> responses.add(given(id, matchers, outage, life, losses, null, now)));
         outage.responses = List.copyOf(responses);
     }
 
@@ -99,7 +106,7 @@ public final class OutageResponses {
 
     private static Instant givenAt(TrackedOutage outage, Ack ack) {
         return outage.responses.stream()
-                .filter(one -> one.id().equals(ACK + ack.by()) && one.asOf() != null)
+                .filter(one -> one.id().equals(OutageResponse.idOfAck(ack.by())) && one.asOf() != null)
                 .map(OutageResponse::asOf)
                 .findFirst()
                 .orElse(ack.at());
@@ -123,11 +130,15 @@ public final class OutageResponses {
                 .stream();
     }
 
-    /** @param asOf null for now */
+    /**
+     * @param life the open alert of the outage; null if it has none
+     * @param asOf null for now
+     */
     private OutageResponse given(
             String id,
             List<List<LabelMatcher>> matchers,
             TrackedOutage outage,
+            Life life,
             NodeLosses losses,
             Instant asOf,
             Instant now) {
@@ -145,7 +156,29 @@ public final class OutageResponses {
                         || ResponseCoverage.allows(matchers, labels(outage, node, losses)))
                 .collect(Collectors.toSet());
         Instant wave = asOf != null && outage.began.isAfter(asOf) ? null : outage.wave();
-        return new OutageResponse(id, asOf, nodes, wave, routings, matchers);
+        return new OutageResponse(
+                id, asOf, nodes, wave, routings, matchers, shown(nodes, outage, life, losses, asOf, now));
+    }
+
+    /** Its servers at the severity of the whole outage, as its messages give no other, and whatever else it holds back. */
+    private Set<ShownAlert> shown(
+            Set<String> nodes, TrackedOutage outage, Life life, NodeLosses losses, Instant asOf, Instant now) {
+        Severity severity = life == null
+                ? Objects.requireNonNullElse(outage.severity, Severity.CRITICAL)
+                : life.alert().severity();
+        Set<ShownAlert> shown = new HashSet<>();
+        for (String node : nodes) {
+            Loss loss = outage.down.contains(node) ? losses.of(node, now) : null;
+            String type = outage.answering ? ResponseCoverage.SILENT : ResponseCoverage.DEAD;
+            shown.add(loss == null ? ResponseCoverage.server(type, node, severity) : losses.shownAs(loss, severity));
+        }
+        for (Alert held :
+                life == null ? List.<Alert>of() : heldBelow.apply(life.alert().id(), asOf)) {
+            if (!NodeLosses.isLoss(held.alertType()) || !outage.servers.contains(held.node())) {
+                shown.add(ShownAlert.of(held));
+            }
+        }
+        return shown;
     }
 
     /** Whether a silence that is not over names the subject of an outage. */
@@ -159,12 +192,26 @@ public final class OutageResponses {
         if (holding.isEmpty()) {
             return true;
         }
-        OutageResponse.Routing own = loss.suspected()
-                ? losses.expectedRouting(loss, now)
-                : routing.apply(loss.life().alert());
-        ResponseCoverage.Server server =
-                new ResponseCoverage.Server(loss.node(), outage.wave(), own, labels(outage, loss.node(), losses));
+        ResponseCoverage.Candidate server = new ResponseCoverage.Candidate(
+                losses.shownAs(loss, losses.severity(loss)),
+                loss.node(),
+                outage.wave(),
+                () -> loss.suspected()
+                        ? losses.expectedRouting(loss, now)
+                        : routing.apply(loss.life().alert()),
+                () -> labels(outage, loss.node(), losses));
         return holding.stream().allMatch(response -> ResponseCoverage.covers(response, server));
+    }
+
+    /**
+     * Whether a server of an outage has become news for somebody who has responded, as when it has answered and now dies. An
+     * acknowledgement ends by itself if that makes the whole outage more severe.
+     */
+    boolean isOutgrown(TrackedOutage outage, Life life, Loss loss, NodeLosses losses, Instant now) {
+        boolean raises = life != null
+                && life.phase().mayNotify()
+                && losses.severity(loss).compareTo(life.alert().severity()) > 0;
+        return !raises && !cover(outage, life, loss, losses, now);
     }
 
     /** Judges anew the servers that have joined since an instant, and returns those that a response does not cover. */
@@ -186,7 +233,11 @@ public final class OutageResponses {
     void joined(TrackedOutage outage, Life life, Loss loss) {
         List<OutageResponse> holding = holding(outage, life, loss);
         outage.responses = outage.responses.stream()
-                .map(one -> holding.contains(one) ? one.with(loss.node()) : one)
+                .map(one -> holding.contains(one)
+                                && one.wave() != null
+                                && one.wave().equals(outage.wave())
+                        ? one.with(loss.node())
+                        : one)
                 .toList();
     }
 
@@ -197,10 +248,10 @@ public final class OutageResponses {
         }
         Set<String> ofItsTeam = Stream.concat(
                         Stream.ofNullable(life.alert().ack()), teamAcks.apply(life, loss.life()).stream())
-                .map(ack -> ACK + ack.by())
+                .map(ack -> OutageResponse.idOfAck(ack.by()))
                 .collect(Collectors.toSet());
         return outage.responses.stream()
-                .filter(one -> one.id().startsWith(SILENCE) || ofItsTeam.contains(one.id()))
+                .filter(one -> one.id().startsWith(OutageResponse.idOfSilence("")) || ofItsTeam.contains(one.id()))
                 .toList();
     }
 

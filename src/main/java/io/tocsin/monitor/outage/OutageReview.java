@@ -8,7 +8,6 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Source;
 import io.tocsin.model.Tracking;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +61,7 @@ final class OutageReview {
             findParts(outage, down);
             findSeverity(outage, down, now);
         }
-        outage.answering &= down.stream().allMatch(this::answers);
+        outage.answering &= down.stream().allMatch(losses::answers);
         if (outage.sharedLabels == null) {
             outage.clusterSize = Math.max(
                     outage.servers.size(),
@@ -83,11 +82,6 @@ final class OutageReview {
                 outage.returnExpectedUntil == null,
                 outage.parts.stream().sorted().toList(),
                 outage.cause);
-    }
-
-    private boolean answers(Loss loss) {
-        Source source = session.sources().node(loss.node());
-        return NodeLosses.isFallingSilent(loss) || source != null && !source.heard() && !source.silent();
     }
 
     /**

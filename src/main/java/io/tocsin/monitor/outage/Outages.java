@@ -11,6 +11,7 @@ import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
+import io.tocsin.model.Rules;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.alert.Decision;
@@ -84,6 +85,10 @@ public final class Outages implements AlertFollower {
 
     private Set<String> changedNodes = new TreeSet<>();
     private final Set<String> firedAlerts = new HashSet<>();
+
+    /** The nodes whose loss has fired or risen since the last update. */
+    private final Set<String> worsened = new TreeSet<>();
+
     private boolean wanted;
     private Instant nextDeadline;
 
@@ -208,12 +213,9 @@ public final class Outages implements AlertFollower {
     public void acknowledged(Alert alert, String by, AccountScope scope, Instant asOf, Instant now) {
         TrackedOutage outage = outageOf(alert);
         if (outage != null) {
-            responses.acknowledged(outage, by, scope.alternatives(), losses, asOf, now);
+            responses.acknowledged(outage, alertOf(outage), by, scope.alternatives(), losses, asOf, now);
             if (asOf.isBefore(now)) {
-                Set<String> uncovered = responses.uncoveredSince(asOf, outage, alertOf(outage), losses, now);
-                release(outage, uncovered);
-                outage.exclude(uncovered);
-                uncovered.forEach(latest::remove);
+                exclude(outage, responses.uncoveredSince(asOf, outage, alertOf(outage), losses, now));
             }
             outage.reviewBy(now);
         }
@@ -226,6 +228,14 @@ public final class Outages implements AlertFollower {
             outage.resolved = stored.alert().open() ? null : stored;
         }
         changed(stored.alert(), changed.transitions().stream().anyMatch(one -> one.kind() == ChangeKind.FIRED));
+        if (wanted
+                && stored.alert().node() != null
+                && NodeLosses.isLoss(stored.alert().alertType())
+                && latest.containsKey(stored.alert().node())
+                && changed.transitions().stream()
+                        .anyMatch(one -> one.kind() == ChangeKind.FIRED || one.kind() == ChangeKind.RAISED)) {
+            worsened.add(stored.alert().node());
+        }
     }
 
     @Override
@@ -296,6 +306,8 @@ public final class Outages implements AlertFollower {
             return false;
         }
         long before = facts.changes();
+        worsened.forEach(node -> excludeIfOutgrown(node, now));
+        worsened.clear();
         Set<String> nodes = changedNodes;
         changedNodes = new TreeSet<>();
         List<Loss> outside = nodes.stream()
@@ -325,6 +337,31 @@ public final class Outages implements AlertFollower {
             }
         }
         return facts.changes() != before || !changedNodes.isEmpty();
+    }
+
+    private void excludeIfOutgrown(String node, Instant now) {
+        TrackedOutage outage = latest.get(node);
+        Loss loss = outage != null && outage.down.contains(node) ? losses.of(node, now) : null;
+        Set<String> outgrown = loss == null ? Set.of() : admission.outgrown(outage, loss, now);
+        if (!outgrown.isEmpty()) {
+            exclude(outage, outgrown);
+            outage.stillDown.addAll(outgrown);
+            outage.reviewBy(now);
+        }
+    }
+
+    /** An outage that ends because its servers have got worse must not sound as if they were back. */
+    @Override
+    public Life ending(Life life, Instant now) {
+        TrackedOutage outage = outageOf(life.alert());
+        List<String> down = outage == null
+                ? List.of()
+                : Stream.concat(outage.stillDown.stream(), outage.down.stream())
+                        .distinct()
+                        .filter(node -> losses.of(node, now) != null)
+                        .sorted()
+                        .toList();
+        return down.isEmpty() ? life : life.with(life.link().endingWith("Not back yet: " + Rules.some(down)));
     }
 
     private boolean explainsOtherNodes(String alertId) {
@@ -578,6 +615,13 @@ public final class Outages implements AlertFollower {
         outage.down.forEach(node -> facts.putNode(node, routers.contains(node) ? null : outage.name));
         outage.reviewBy(outage.returnExpectedUntil);
         outage.reviewBy(down.stream().anyMatch(Loss::suspected) ? now.plus(SUSPECTS_REVIEWED_EVERY) : null);
+    }
+
+    /** Takes servers out of an outage for good. */
+    private void exclude(TrackedOutage outage, Set<String> nodes) {
+        release(outage, nodes);
+        outage.exclude(nodes);
+        nodes.forEach(latest::remove);
     }
 
     /** Has some servers of an outage looked at as if it did not exist. */

@@ -38,6 +38,9 @@ final class TrackedOutage {
     final SortedSet<String> servers = new TreeSet<>();
     final SortedSet<String> down = new TreeSet<>();
 
+    /** The servers that have left it because their loss has got worse than what somebody has responded to. */
+    final Set<String> stillDown = new HashSet<>();
+
     /** When each server was last heard, also those that are back. */
     private final NavigableSet<Map.Entry<Instant, String>> times =
             new TreeSet<>(Map.Entry.<Instant, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()));

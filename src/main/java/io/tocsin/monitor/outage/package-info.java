@@ -7,8 +7,8 @@
  *   <li>{@link NodeLosses} says whether a node is lost, whether that counts, and what explains it already.
  *   <li>{@link TrackedOutage} has the servers of one outage, and decides which losses are close enough in time.
  *   <li>{@link OutageReview} works out its severity, labels and related alerts.
- *   <li>{@link ResponseCoverage} decides whether an acknowledgement or a silence covers a further server, and {@link OutageResponses}
- *       records what each was given for. {@link OutageAdmission} keeps the other servers out.
+ *   <li>{@link OutageResponses} records what each acknowledgement and silence was given for, and {@link OutageAdmission} keeps out the
+ *       servers that one of them does not cover.
  *   <li>{@link EndedOutages} remembers those that may return.
  *   <li>{@link LossesBelow} finds the alerts that are resolved with an outage, or speak against that.
  * </ul>

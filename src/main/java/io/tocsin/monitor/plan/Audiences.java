@@ -100,7 +100,11 @@ public final class Audiences {
             return List.of();
         }
         return Stream.concat(
-                        Stream.ofNullable(life.alert().escalationPaused() ? null : own),
+                        Stream.ofNullable(
+                                life.alert().escalationPaused()
+                                                || life.tracking().group().paused()
+                                        ? null
+                                        : own),
                         teams.stream().filter(one -> one.team().waitsForAnswer()))
                 .sorted(MOST_SEVERE_FIRST)
                 .toList();

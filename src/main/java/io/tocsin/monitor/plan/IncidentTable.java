@@ -6,7 +6,6 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.EffectsText;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
-import io.tocsin.model.Rules;
 import io.tocsin.model.Suppression;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +21,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
 
 /**
  * Which consequences receivers are told of with an alert, and which incident of a receiver belongs to it.
@@ -45,8 +43,7 @@ public final class IncidentTable {
     private static final int EFFECTS = 6;
 
     private final Function<String, Set<String>> consequences;
-    private final ToIntFunction<String> causeCount;
-    private final Predicate<String> hasOnlyLikelyCauses;
+    private final Function<Life, List<Alert>> effects;
     private final Function<String, Life> open;
     private final Consumer<Life> store;
 
@@ -63,20 +60,17 @@ public final class IncidentTable {
      * For the alerts of one cluster.
      *
      * @param consequences the ids of the alerts that rules hold to be consequences of an alert
-     * @param causeCount how many causes rules give the alert of an id
-     * @param hasOnlyLikelyCauses whether none of these is certain
+     * @param effects gives the alerts that probably fail with one, in the order of their chain
      * @param open an open alert by its id; null if there is none
      * @param store replaces an open alert and has it stored
      */
     public IncidentTable(
             Function<String, Set<String>> consequences,
-            ToIntFunction<String> causeCount,
-            Predicate<String> hasOnlyLikelyCauses,
+            Function<Life, List<Alert>> effects,
             Function<String, Life> open,
             Consumer<Life> store) {
         this.consequences = consequences;
-        this.causeCount = causeCount;
-        this.hasOnlyLikelyCauses = hasOnlyLikelyCauses;
+        this.effects = effects;
         this.open = open;
         this.store = store;
     }
@@ -87,14 +81,17 @@ public final class IncidentTable {
         if (cause == null || consequence == null) {
             return;
         }
-        boolean likely = Suppression.isLikelyConsequence(consequence.alert());
-        Life notified = likely ? topOfChain(cause, any -> true) : cause;
         // the first message of a cause that fires now names the consequence already
-        if (likely ? !isAboutToPage(notified, now) : !isNew(cause, now)) {
-            growing.putIfAbsent(notified.alert().id(), now.plus(GROWTH_DELAY));
+        if (!isNew(cause, now)) {
+            grew(causeId, now);
         } else {
             fired.put(consequence.alert().id(), causeId);
         }
+    }
+
+    /** An alert that people know stands for a further one. */
+    public void grew(String alertId, Instant now) {
+        growing.putIfAbsent(alertId, now.plus(GROWTH_DELAY));
     }
 
     /**
@@ -107,9 +104,7 @@ public final class IncidentTable {
     public void passOn(Function<Alert, Set<String>> notified, Set<String> incidentReceivers, Instant now) {
         fired.forEach((consequenceId, directCauseId) -> {
             Life consequence = open.apply(consequenceId);
-            boolean likely = consequence != null && Suppression.isLikelyConsequence(consequence.alert());
-            Life cause = topOfChain(
-                    open.apply(directCauseId), above -> likely ? isAboutToPage(above, now) : isNew(above, now));
+            Life cause = topOfChain(open.apply(directCauseId), above -> isNew(above, now));
             if (consequence == null
                     || cause == null
                     || !isConsequence(consequence.alert(), directCauseId)
@@ -124,13 +119,11 @@ public final class IncidentTable {
             heard.retainAll(incidentReceivers);
             if (causeId.equals(ofCause.id())
                     && own.id() != null
-                    && !(likely && cause.tracking().heard().stream().anyMatch(incidentReceivers::contains))
                     && notified.apply(cause.alert()).containsAll(heard)) {
                 ofCause = ofCause.withId(own.id());
-                own = own.withId(null);
+                own = own.withId(null).with(own.link().sharingIncident(false));
             }
-            Duration recent =
-                    likely || Objects.equals(alert.node(), cause.alert().node()) ? Incident.ONE_OUTAGE : AT_ONCE;
+            Duration recent = Objects.equals(alert.node(), cause.alert().node()) ? Incident.ONE_OUTAGE : AT_ONCE;
             if (cause.alert().level() == 0
                     && ofCause.continues().size() < NAMED
                     && alert.firedAt().plus(recent).isAfter(now)) {
@@ -164,11 +157,6 @@ public final class IncidentTable {
         return cause.tracking().heard().isEmpty() && !cause.alert().firedAt().isBefore(now);
     }
 
-    /** A likely cause begins to explain only when its own wait is over, or when it has become as severe as its consequence. */
-    private static boolean isAboutToPage(Life cause, Instant now) {
-        return cause.tracking().heard().isEmpty() || !cause.severeSince().isBefore(now);
-    }
-
     private static boolean waits(Life cause) {
         Suppression suppression = cause == null ? null : cause.alert().suppression();
         return suppression != null && suppression.kind() == Suppression.Kind.POSSIBLE_CONSEQUENCE;
@@ -186,68 +174,32 @@ public final class IncidentTable {
     /** The same alert with the names of its present consequences. */
     public Life withConsequences(Life life) {
         Alert alert = life.alert();
-        List<Alert> all = presentConsequences(alert);
-        List<Alert> named = new ArrayList<>(all);
-        Set<String> seen = new HashSet<>(Set.of(alert.id()));
-        for (List<Alert> level = all; !level.isEmpty(); ) {
-            level = level.stream()
-                    .filter(one -> seen.add(one.id()))
-                    .flatMap(one -> presentConsequences(one).stream())
-                    .toList();
-            level.stream().filter(Suppression::isLikelyConsequence).forEach(named::add);
-        }
-        if (alert.state() == AlertState.FIRING && life.phase().mayNotify()) {
-            named.addAll(pendingEffects(alert));
-        }
-        if (named.isEmpty() && (!alert.open() || Incident.of(alert).effects().isEmpty())) {
-            return life;
-        }
-        // the further up an alert is in the chain, the more causes it has
-        named.sort(Comparator.comparing(one -> isEffect(one) ? causeCount.applyAsInt(one.id()) : 0));
-        return life.with(naming(alert, named, named.size()));
-    }
-
-    /**
-     * The likely consequences whose holds still run. Redis may fire a few seconds before its site, and a phone gets no second message that
-     * could name the site.
-     */
-    private List<Alert> pendingEffects(Alert cause) {
-        return consequences.apply(cause.id()).stream()
-                .map(open)
-                .filter(Objects::nonNull)
-                .map(Life::alert)
-                .filter(one -> one.state() == AlertState.PENDING && !one.stale())
-                .filter(one -> one.severity().compareTo(cause.severity()) <= 0 && !Rules.wasSent(one))
-                .filter(one -> hasOnlyLikelyCauses.test(one.id()))
-                .sorted(Comparator.comparing(Alert::id))
-                .toList();
-    }
-
-    private static boolean isEffect(Alert consequence) {
-        return Suppression.isLikelyConsequence(consequence) || consequence.state() == AlertState.PENDING;
+        List<Alert> likely = alert.open() ? effects.apply(life) : List.of();
+        List<Alert> certain = presentConsequences(alert);
+        return likely.isEmpty()
+                        && certain.isEmpty()
+                        && (!alert.open() || Incident.of(alert).effects().isEmpty())
+                ? life
+                : life.with(naming(alert, likely, certain));
     }
 
     /**
      * A cause with the names of its consequences, the likely ones first.
      *
-     * @param some those to choose from, in the order of their chain
-     * @param count how many it has in all
+     * @param likely in the order of their chain
      */
-    public static Alert naming(Alert cause, List<Alert> some, int count) {
-        List<Alert> named =
-                new ArrayList<>(some.stream().filter(IncidentTable::isEffect).toList());
+    public static Alert naming(Alert cause, List<Alert> likely, List<Alert> certain) {
+        List<Alert> named = new ArrayList<>(likely);
         boolean tooMany = named.size() > EFFECTS;
         if (tooMany) {
             named.subList(EFFECTS / 2, named.size() - EFFECTS / 2).clear();
         }
-        List<String> effects =
+        List<String> said =
                 named.stream().map(one -> EffectsText.of(one, cause)).toList();
-        some.stream()
-                .filter(one -> !isEffect(one))
-                .limit(tooMany ? 0 : NAMED - named.size())
-                .forEach(named::add);
+        certain.stream().limit(tooMany ? 0 : NAMED - named.size()).forEach(named::add);
+        int more = likely.size() + certain.size() - named.size();
         return cause.in(Incident.of(cause)
-                .withConsequences(named.stream().map(Incident::name).toList(), count - named.size(), effects));
+                .withConsequences(named.stream().map(Incident::name).toList(), more, said));
     }
 
     private List<Alert> presentConsequences(Alert cause) {
@@ -296,7 +248,8 @@ public final class IncidentTable {
                 .filter(Objects::nonNull)
                 .filter(cause -> cause.alert().state() == AlertState.FIRING
                         && cause.phase().mayNotifyChanges()
-                        && !presentConsequences(cause.alert()).isEmpty())
+                        && !(presentConsequences(cause.alert()).isEmpty()
+                                && effects.apply(cause).isEmpty()))
                 .toList();
     }
 }

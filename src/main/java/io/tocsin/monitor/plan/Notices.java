@@ -1,16 +1,19 @@
 package io.tocsin.monitor.plan;
 
+import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
 import io.tocsin.model.Paging;
 import io.tocsin.model.Reason;
 import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.store.outbox.DeliveryPlan;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -99,6 +102,55 @@ public final class Notices {
         if (notice.skipped() == null) {
             heard.add(notice.receiver());
         }
+    }
+
+    /**
+     * Takes back the notice of a receiver, which then knows no more of the alert than before.
+     *
+     * @param why what the history says; null to leave no trace there
+     */
+    void withhold(String receiver, String why) {
+        byReceiver.computeIfPresent(receiver, (any, notice) -> why == null ? null : notice.skipped(why));
+        if (!life.tracking().heard().contains(receiver)) {
+            heard.remove(receiver);
+            // its rota must not count as told either, or the alert would not be routed there again
+            heard.removeIf(name -> recipients.isOnCall(name)
+                    && !life.tracking().heard().contains(name)
+                    && Collections.disjoint(audiences.own().named(name).receivers(), heard));
+        }
+    }
+
+    /** Makes the notice of a receiver a {@linkplain Notification#isQuiet quiet} one. */
+    void quieten(String receiver) {
+        Notice.News news = new Notice.News(
+                ChangeKind.FIRED, Reason.CONSEQUENCES, life.alert().message());
+        byReceiver.computeIfPresent(
+                receiver, (any, notice) -> new Notice(receiver, notice.audience(), news, Occasion.CHANGE));
+    }
+
+    /** Counts a receiver as knowing the alert without a notice. */
+    void countAsTold(String receiver) {
+        heard.add(receiver);
+    }
+
+    /** The receivers whose notice shows the alert anew with all that fails with it, so that a response there may cover those. */
+    public List<String> shownTo(Predicate<String> keepsIncidents, Predicate<String> isPhone) {
+        return all().stream()
+                .filter(one -> one.skipped() == null
+                        && DeliveryPlan.callsForAction(one.news().kind()))
+                .filter(one -> one.audience().team() == null || life.alert().node() == null)
+                .filter(one -> {
+                    boolean isUpdate = one.news().reason() == Reason.CONSEQUENCES
+                            && one.news().kind() != ChangeKind.FIRED;
+                    // an open incident keeps its title
+                    boolean opens = !life.tracking().heard().contains(one.receiver())
+                            || one.news().kind() == ChangeKind.FIRED
+                            || one.news().kind() == ChangeKind.ACK_EXPIRED;
+                    return keepsIncidents.test(one.receiver()) ? opens : !isUpdate || !isPhone.test(one.receiver());
+                })
+                .map(Notice::receiver)
+                .filter(one -> !one.equals("log"))
+                .toList();
     }
 
     /** Adds a clause to the notice that a receiver has. */

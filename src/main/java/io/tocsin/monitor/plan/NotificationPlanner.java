@@ -84,7 +84,10 @@ public final class NotificationPlanner {
         boolean flapping = life.phase().flaps();
         this.beginsToFlap =
                 flapping && changes.stream().anyMatch(one -> one.at().equals(suppression.since()));
-        boolean passes = beginsToFlap || flapping && has(changes, ChangeKind.ACK_EXPIRED);
+        boolean passes = beginsToFlap
+                || flapping
+                        && (has(changes, ChangeKind.ACK_EXPIRED)
+                                || changes.stream().anyMatch(one -> one.reason() == Reason.RELEASED));
         boolean onlyEscalates = flapping && !passes && has(changes, ChangeKind.ESCALATED);
         // a step that has waited for a return comes with that return, of which nobody else is to hear
         this.transitions = onlyEscalates

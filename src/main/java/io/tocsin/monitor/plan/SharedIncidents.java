@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Gives the alerts of one type that fire shortly after one another one incident at the receivers that keep incidents. It is
+ * Gives the alerts of one type that fire shortly after one another, and a leader with its followers, one incident at the receivers that keep incidents. It is
  * acknowledged once no other alert of it notifies people, and resolved with the last one. No decision takes longer with more alerts
  * in an incident. For one cluster.
  */
@@ -146,7 +146,7 @@ public final class SharedIncidents {
                 routes.stream().map(Route::grouping).min(Duration::compareTo).orElse(null);
         if (within == null
                 || !life.phase().mayNotifyChanges()
-                || !life.tracking().heard().isEmpty()) {
+                || life.tracking().heard().stream().anyMatch(incidentReceivers::contains)) {
             return life;
         }
         // at a receiver of its own, the incident can be acknowledged while it goes on elsewhere
@@ -169,6 +169,13 @@ public final class SharedIncidents {
             members.computeIfAbsent(alert.incidentId(), any -> new Members());
         }
         return life;
+    }
+
+    /** Notes that another alert is about to join the incident of an open one; {@link #plan} has to follow for that other one. */
+    public void share(Life first) {
+        Members group = members.computeIfAbsent(first.alert().incidentId(), any -> new Members());
+        group.joined = true;
+        group.put(first);
     }
 
     /** The same alert, which says that its incident is that of others too, if they have joined it. */

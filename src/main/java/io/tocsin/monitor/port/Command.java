@@ -57,6 +57,7 @@ public sealed interface Command {
      * @param via the receiver in whose message the answer was given, which tells the team that answers; null if it is unknown
      * @param setsDuration whether {@code lasts} also replaces the duration of an acknowledgement that stands already
      * @param asOf when the person gave it, if it has been under way since; it then takes on an outage only as that was then. Null for now
+     * @param shownAt the time of the message whose button was pressed; null for the latest one that {@code via} has got
      */
     record Acknowledge(
             String alertId,
@@ -67,8 +68,23 @@ public sealed interface Command {
             boolean auto,
             String via,
             boolean setsDuration,
-            Instant asOf)
+            Instant asOf,
+            Instant shownAt)
             implements Command {
+        /** One to the latest message. */
+        public Acknowledge(
+                String alertId,
+                String by,
+                String message,
+                Duration lasts,
+                String answeredAt,
+                boolean auto,
+                String via,
+                boolean setsDuration,
+                Instant asOf) {
+            this(alertId, by, message, lasts, answeredAt, auto, via, setsDuration, asOf, null);
+        }
+
         /** One that is given now. */
         public Acknowledge(
                 String alertId,
@@ -125,12 +141,14 @@ public sealed interface Command {
                     "sets_duration",
                     setsDuration ? true : null,
                     "as_of",
-                    asOf == null ? null : asOf.toString());
+                    asOf == null ? null : asOf.toString(),
+                    "shown_at",
+                    shownAt == null ? null : shownAt.toString());
         }
 
         /** The same with a duration that a person has chosen; null for no limit. */
         public Acknowledge lasting(Duration chosen) {
-            return new Acknowledge(alertId, by, message, chosen, answeredAt, auto, via, true, asOf);
+            return new Acknowledge(alertId, by, message, chosen, answeredAt, auto, via, true, asOf, shownAt);
         }
     }
 

@@ -124,7 +124,8 @@ public final class CommandReader {
                 auto,
                 via,
                 Boolean.TRUE.equals(body.getValue("sets_duration")),
-                time("as_of"));
+                time("as_of"),
+                time("shown_at"));
     }
 
     /** Null if the field is missing. */

@@ -118,6 +118,10 @@ public final class LaneQueries {
         for (ClusterMonitor monitor : monitors) {
             for (Life life : monitor.registry().openLives()) {
                 Alert alert = life.alert();
+                if (life.link().follows() && life.link().sharesIncident() && incident.equals(alert.incidentId())) {
+                    // the incident may not have named it, so the response to its leader decides
+                    continue;
+                }
                 if (alert.state() != AlertState.PENDING && incident.equals(alert.incidentId())) {
                     found.add(new JsonObject()
                             .put("id", alert.id())

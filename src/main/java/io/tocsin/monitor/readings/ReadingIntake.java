@@ -139,6 +139,7 @@ public final class ReadingIntake {
             late.dropped(present);
         } else if (present != null) {
             late.taken(present);
+            evidence.passes().note(present, time.get());
         }
         if (result == PutResult.FULL) {
             refused.add(reading);

@@ -16,6 +16,7 @@ public final class ClusterCounters {
     private long refusedTimings;
     private long lateTimings;
     private long droppedEscalations;
+    private long guardReleases;
 
     public void count(PutResult put) {
         puts[put.ordinal()]++;
@@ -55,6 +56,16 @@ public final class ClusterCounters {
     /** How many escalations were dropped because too many resolved alerts waited for their return. */
     public long droppedEscalations() {
         return droppedEscalations;
+    }
+
+    /** Counts an alert that the guard has released. */
+    public void countGuardRelease() {
+        guardReleases++;
+    }
+
+    /** How many alerts were released because they had been held back without a reason. */
+    public long guardReleases() {
+        return guardReleases;
     }
 
     /** How many timings were dropped because they were late. */

@@ -8,14 +8,21 @@ import io.tocsin.model.Cause;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.TeamAcks;
+import io.tocsin.model.WayKind;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Signal;
+import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.escalation.AnswerSource;
+import io.tocsin.monitor.likely.GroupResponses;
 import io.tocsin.monitor.outage.Outages;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.monitor.settle.AlertSuppressor;
 import io.tocsin.monitor.teams.TeamResponses;
 import io.tocsin.silence.AccountScope;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,11 +37,23 @@ public final class Acknowledgements {
     private final AlertRegistry alerts;
     private final TeamResponses teamResponses;
     private final Outages outages;
+    private final SeveralNodes several;
+    private final GroupResponses groups;
+    private final AlertSuppressor suppressor;
 
-    public Acknowledgements(AlertRegistry alerts, TeamResponses teamResponses, Outages outages) {
+    public Acknowledgements(
+            AlertRegistry alerts,
+            TeamResponses teamResponses,
+            Outages outages,
+            SeveralNodes several,
+            GroupResponses groups,
+            AlertSuppressor suppressor) {
         this.alerts = alerts;
         this.teamResponses = teamResponses;
         this.outages = outages;
+        this.several = several;
+        this.groups = groups;
+        this.suppressor = suppressor;
     }
 
     /**
@@ -46,22 +65,24 @@ public final class Acknowledgements {
     record Answered(Decision decision, Ack teamAck, List<String> teams) {}
 
     /**
+     * The times that decide what a response covers.
+     *
+     * @param given when the person gave it; not after the present
+     * @param shown the time of the message whose button was pressed; null if it is unknown
+     */
+    record Times(Instant given, Instant shown) {}
+
+    /**
      * Acknowledges an alert. What is acknowledged already stays as it is.
      *
      * @param source null for a response that holds for everybody in any case
-     * @param asOf when the person gave it, which decides what it covers of an outage; not after {@code now}
      */
-    Answered give(Life life, Signal.Acknowledge signal, AnswerSource source, Instant asOf, Instant now) {
-        return give(life, signal, source, null, asOf, now);
+    Answered give(Life life, Signal.Acknowledge signal, AnswerSource source, Times times, Instant now) {
+        return give(life, signal, source, null, times, now);
     }
 
     private Answered give(
-            Life life,
-            Signal.Acknowledge signal,
-            AnswerSource source,
-            String consequenceId,
-            Instant asOf,
-            Instant now) {
+            Life life, Signal.Acknowledge signal, AnswerSource source, String consequenceId, Times times, Instant now) {
         Alert alert = life.alert();
         List<AffectedTeam> teams = source == null || alert.state() != AlertState.FIRING
                 ? List.of()
@@ -77,7 +98,7 @@ public final class Acknowledgements {
         if (teams.isEmpty()
                 ? answered.decision() instanceof Decision.Changed
                 : !teams.stream().allMatch(AffectedTeam::hasOwnAck)) {
-            outages.acknowledged(alert, signal.by(), source == null ? AccountScope.ALL : source.scope(), asOf, now);
+            recordCoverage(life, signal, source == null ? AccountScope.ALL : source.scope(), times, now);
         }
         Life cause = continuing(alert);
         // somebody who has responded for a team is no stranger, whose response would hold for everybody
@@ -88,10 +109,29 @@ public final class Acknowledgements {
                 && teamsOf(cause, signal.by(), source, consequenceId).isEmpty()) {
             cause = continuing(cause.alert());
         }
-        if (cause != null && !Outages.beganAfter(cause.alert(), asOf)) {
-            give(cause, signal, source, consequenceId == null ? alert.id() : consequenceId, asOf, now);
+        if (cause != null && !Outages.beganAfter(cause.alert(), times.given)) {
+            give(cause, signal, source, consequenceId == null ? alert.id() : consequenceId, times, now);
         }
         return answered;
+    }
+
+    /** Has what an acknowledgement covers stored with its alert. */
+    private void recordCoverage(Life life, Signal.Acknowledge signal, AccountScope scope, Times times, Instant now) {
+        Alert alert = life.alert();
+        boolean isPhone = signal.via() != null
+                && WayKind.of(signal.via()).filter(way -> way != WayKind.PUSH).isPresent();
+        Instant message = times.shown != null || !isPhone
+                ? times.shown
+                : life.tracking().group().mentions().messages().get(signal.via());
+        // a message that a cause has continued stands for that cause as it was when it fired
+        Instant shown = message == null ? times.given : message.isBefore(alert.firedAt()) ? alert.firedAt() : message;
+        outages.acknowledged(alert, signal.by(), scope, shown, now);
+        if (several.acknowledged(alert.id(), signal.by(), scope, shown.isBefore(now) ? shown : null)) {
+            suppressor.coverageChanged(alert.id(), now);
+        }
+        if (alerts.life(alert.id()).alert().acknowledged()) {
+            groups.acknowledged(alert.id(), scope, shown);
+        }
     }
 
     /**
@@ -119,6 +159,22 @@ public final class Acknowledgements {
         return alert.state() == AlertState.FIRING && alert.suppression() != null
                 ? alerts.life(Incident.of(alert).continuedBy())
                 : null;
+    }
+
+    /** The other alerts that have their acknowledgement from one, also through others. */
+    List<Alert> coveredBy(Life life) {
+        List<Alert> covered = new ArrayList<>();
+        Deque<Life> next = new ArrayDeque<>(List.of(life));
+        Set<String> seen = new HashSet<>(Set.of(life.alert().id()));
+        while (!next.isEmpty()) {
+            groups.coveredBy(next.poll())
+                    .filter(one -> seen.add(one.alert().id()))
+                    .forEach(one -> {
+                        covered.add(one.alert());
+                        next.add(one);
+                    });
+        }
+        return covered;
     }
 
     /** Changes the duration of the alert's acknowledgement, and of those of the person's teams. Without any, nothing happens. */
@@ -242,6 +298,7 @@ public final class Acknowledgements {
             Incident incident = Incident.of(life.alert());
             addSharing(incident.continuedBy(), ids);
             incident.continues().forEach(id -> addSharing(id, ids));
+            groups.sharingAck(life).toList().forEach(id -> addSharing(id, ids));
         }
     }
 }

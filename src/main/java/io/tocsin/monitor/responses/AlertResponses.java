@@ -179,11 +179,18 @@ public final class AlertResponses {
                     life, new Signal.ChangeAck(signal.by(), signal.message(), ack.lasts()), source, now);
         }
         Instant asOf = ack.asOf() != null && ack.asOf().isBefore(now) ? ack.asOf() : now;
-        Acknowledgements.Answered answered = acknowledgements.give(alerts.life(id), signal, source, asOf, now);
+        Acknowledgements.Answered answered = acknowledgements.give(
+                alerts.life(id),
+                signal,
+                source,
+                new Acknowledgements.Times(
+                        asOf, ack.shownAt() == null || ack.shownAt().isBefore(asOf) ? ack.shownAt() : asOf),
+                now);
         // somebody who has acknowledged the incident of an earlier alert at PagerDuty has left that of this one paging
         String answeredAt = id.equals(ack.alertId()) ? ack.answeredAt() : null;
         return forTeams(result(life, answered.decision(), answeredAt, now), answered)
-                .forAllOf(others);
+                .forAllOf(others)
+                .covering(acknowledgements.coveredBy(life));
     }
 
     private CommandResult acknowledgeBetweenReturns(Life ended, Command.Acknowledge ack, Limits limits, Instant now) {

@@ -6,10 +6,12 @@ import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.DidYouMean;
+import io.tocsin.model.EffectsText;
 import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
@@ -39,6 +41,17 @@ public record CommandResult(Alert alert, JsonObject answer, int code, String rea
         return teams.isEmpty() || alert == null
                 ? this
                 : new CommandResult(alert, reply(false).put("for_all_teams", new JsonArray(teams)), 0, null);
+    }
+
+    /** The same result, whose reply names the other alerts that the acknowledgement covers. */
+    CommandResult covering(List<Alert> others) {
+        if (others.isEmpty() || alert == null) {
+            return this;
+        }
+        List<JsonObject> named = others.stream()
+                .map(one -> JsonObject.of("id", one.id(), "text", EffectsText.of(one, alert)))
+                .toList();
+        return new CommandResult(alert, reply(false).put("covers", new JsonArray(new ArrayList<>(named))), 0, null);
     }
 
     public static CommandResult forbidden(String reason) {

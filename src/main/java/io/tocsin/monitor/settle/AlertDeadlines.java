@@ -5,6 +5,8 @@ import io.tocsin.model.Cause;
 import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.alert.Signal;
+import io.tocsin.monitor.guard.PageGuard;
+import io.tocsin.monitor.likely.GroupAgenda;
 import io.tocsin.monitor.notifications.AlertNotifications;
 import io.tocsin.monitor.outage.Outages;
 import io.tocsin.monitor.registry.AlertRegistry;
@@ -19,6 +21,8 @@ public final class AlertDeadlines {
     private final AlertEscalator escalator;
     private final AffectedTeams affected;
     private final Outages outages;
+    private final GroupAgenda groups;
+    private final PageGuard guard;
     private final AlertNotifications notifications;
 
     public AlertDeadlines(
@@ -28,6 +32,8 @@ public final class AlertDeadlines {
             AlertEscalator escalator,
             AffectedTeams affected,
             Outages outages,
+            GroupAgenda groups,
+            PageGuard guard,
             AlertNotifications notifications) {
         this.alerts = alerts;
         this.assessor = assessor;
@@ -35,6 +41,8 @@ public final class AlertDeadlines {
         this.escalator = escalator;
         this.affected = affected;
         this.outages = outages;
+        this.groups = groups;
+        this.guard = guard;
         this.notifications = notifications;
     }
 
@@ -43,7 +51,9 @@ public final class AlertDeadlines {
         return Deadlines.earliest(
                 Deadlines.earliest(
                         Deadlines.earliest(alerts.nextDeadline(), affected.nextDeadline()), suppressor.nextDeadline()),
-                Deadlines.earliest(notifications.nextDeadline(), outages.nextDeadline()));
+                Deadlines.earliest(
+                        Deadlines.earliest(notifications.nextDeadline(), outages.nextDeadline()),
+                        Deadlines.earliest(groups.nextDeadline(), guard.nextDeadline())));
     }
 
     /** Handles every alert whose deadline has passed: silence, acknowledgement, hold, quiet time, escalation or reminder. */
@@ -64,6 +74,7 @@ public final class AlertDeadlines {
             }
         }
         affected.runDeadlines(now);
+        groups.runDeadlines(now);
         notifications.runReminders(now);
     }
 }

@@ -13,6 +13,7 @@ import io.tocsin.monitor.causes.GuessAgenda;
 import io.tocsin.monitor.escalation.EscalationPlanner;
 import io.tocsin.monitor.escalation.PagingReview;
 import io.tocsin.monitor.escalation.RowDelays;
+import io.tocsin.monitor.likely.GroupAgenda;
 import io.tocsin.monitor.outage.Outages;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.registry.ShownAlerts;
@@ -34,6 +35,7 @@ public final class AlertEscalator {
     private final AffectedTeams affected;
     private final Outages outages;
     private final GuessAgenda guesses;
+    private final GroupAgenda groups;
 
     public AlertEscalator(
             AlertRegistry alerts,
@@ -43,7 +45,8 @@ public final class AlertEscalator {
             PagingReview paging,
             AffectedTeams affected,
             Outages outages,
-            GuessAgenda guesses) {
+            GuessAgenda guesses,
+            GroupAgenda groups) {
         this.alerts = alerts;
         this.shown = shown;
         this.delays = delays;
@@ -52,6 +55,7 @@ public final class AlertEscalator {
         this.affected = affected;
         this.outages = outages;
         this.guesses = guesses;
+        this.groups = groups;
     }
 
     /**
@@ -63,6 +67,7 @@ public final class AlertEscalator {
     public boolean escalate(String alertId, Instant now, boolean fromNow) {
         affected.changed(alertId);
         guesses.changed(alertId);
+        groups.changed(alertId);
         Life life = followRows(alerts.life(alertId), now);
         paging.changed(life);
         if (life != null) {
@@ -76,7 +81,9 @@ public final class AlertEscalator {
             return false;
         }
         Alert alert = life.alert();
-        EscalationPlanner.Plan plan = escalations.plan(escalations.of(life), now, fromNow);
+        EscalationPlanner.Plan plan = life.tracking().group().paused()
+                ? new EscalationPlanner.Plan(null, null)
+                : escalations.plan(escalations.of(life), now, fromNow);
         if (plan.due() != null) {
             reach(life, plan.due(), now);
             return true;

@@ -160,6 +160,11 @@ public final class AlertSuppressor implements AlertFollower {
         }
     }
 
+    /** Compares the consequences of an alert with it, as a response to it may not cover all of them. */
+    public void coverageChanged(String causeId, Instant now) {
+        consequences(causeId).forEach(life -> causesChanged(life.alert().id(), Cause.COMMAND, now));
+    }
+
     /** Compares an alert with what the rules say of its causes; returns whether it is suppressed in another way now. */
     boolean causesChanged(String alertId, Cause cause, Instant now) {
         suppressions.useCauses();

@@ -1,62 +1,56 @@
 package io.tocsin.monitor.settle;
 
-import io.tocsin.model.Alert;
+import io.tocsin.model.AlertKey;
 import io.tocsin.model.Cause;
-import io.tocsin.model.Life;
-import io.tocsin.model.Suppression;
-import io.tocsin.monitor.alert.Signal;
-import io.tocsin.monitor.causes.CauseChain;
 import io.tocsin.monitor.causes.GuessAgenda;
+import io.tocsin.monitor.likely.AlertGroups;
+import io.tocsin.monitor.likely.GroupAgenda;
 import io.tocsin.monitor.registry.AlertRegistry;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 
-/**
- * Applies the likely causes once the rules have settled. A cause whose page is old is announced again when it begins to hide an alert.
- * For example, a disk has stood at 96 % since yesterday, and now it is full and the site fails.
- */
+/** Applies the likely causes once the rules have settled: first the waits for those that are pending, and later the groups. */
 public final class GuessReview {
-
     private final AlertRegistry alerts;
-    private final GuessAgenda agenda;
+    private final GuessAgenda waits;
+    private final GroupAgenda agenda;
+    private final AlertGroups groups;
     private final AlertSuppressor suppressor;
-
-    /** When causes were announced again, by id. It is not stored, so a restart can cost one more message. */
-    private final Map<String, Instant> renewed = new HashMap<>();
+    private final AlertEscalator escalator;
 
     /** For the alerts of one cluster. */
-    public GuessReview(AlertRegistry alerts, GuessAgenda agenda, AlertSuppressor suppressor) {
+    public GuessReview(
+            AlertRegistry alerts,
+            GuessAgenda waits,
+            GroupAgenda agenda,
+            AlertGroups groups,
+            AlertSuppressor suppressor,
+            AlertEscalator escalator) {
         this.alerts = alerts;
+        this.waits = waits;
         this.agenda = agenda;
+        this.groups = groups;
         this.suppressor = suppressor;
+        this.escalator = escalator;
     }
 
-    /** Returns the ids of the alerts that are suppressed in another way now. The rules have to fire if there are any. */
-    List<String> update(Cause trigger, Instant now) {
-        List<String> changed = new ArrayList<>();
-        for (String id : agenda.drain()) {
-            Alert before = alerts.life(id).alert();
-            if (suppressor.suppress(before.key(), trigger, true, now)) {
-                changed.add(id);
-                if (!Suppression.isLikelyConsequence(before)
-                        && Suppression.isLikelyConsequence(alerts.life(id).alert())) {
-                    renewOldCause(alerts.life(id), trigger, now);
-                }
-            }
-        }
-        return changed;
+    /** Returns the ids of the alerts that have begun or ceased to wait. The rules have to fire if there are any. */
+    List<String> updateWaits(Cause trigger, Instant now) {
+        return waits.drain().stream()
+                .filter(id -> suppressor.suppress(alerts.life(id).alert().key(), trigger, true, now))
+                .toList();
     }
 
-    private void renewOldCause(Life consequence, Cause trigger, Instant now) {
-        CauseChain chain = CauseChain.from(consequence, alerts::life);
-        renewed.values().removeIf(at -> at.plus(CauseChain.SPREAD).isBefore(now));
-        if (chain.isOldFor(consequence.alert(), now)
-                && consequence.alert().severity() == chain.top().alert().severity()
-                && renewed.putIfAbsent(chain.top().alert().id(), now) == null) {
-            alerts.command(chain.top(), new Signal.Renew(trigger), now);
-        }
+    /** Notes the keys whose findings have changed. */
+    void readingsArrived(Collection<AlertKey> keys) {
+        keys.forEach(agenda::readingArrived);
+    }
+
+    /** Returns whether any alert has joined or left a group, or has changed in one. The rules have to fire then. */
+    boolean updateGroups(Cause trigger, Instant now) {
+        List<String> changed = groups.update(trigger, now);
+        changed.forEach(id -> escalator.escalate(id, now, false));
+        return !changed.isEmpty();
     }
 }

@@ -41,6 +41,7 @@ public final class SettleLoop {
     private final AlertAssessor assessor;
     private final AlertSuppressor suppressor;
     private final GuessReview guesses;
+    private final GuardReleases guard;
     private final AlertEscalator escalator;
     private final RecoveryPlanner recoveries;
     private final Outages outages;
@@ -62,8 +63,10 @@ public final class SettleLoop {
             this::updateAlerts,
             this::updateGuesses,
             this::updateOutages,
+            this::updateGroups,
             this::updateTeams,
-            this::findStandIns);
+            this::findStandIns,
+            this::guardPages);
 
     /** As {@link RuleSession#health} was after the last run. */
     private ClusterHealth health;
@@ -80,6 +83,7 @@ public final class SettleLoop {
             AlertAssessor assessor,
             AlertSuppressor suppressor,
             GuessReview guesses,
+            GuardReleases guard,
             AlertEscalator escalator,
             RecoveryPlanner recoveries,
             Outages outages,
@@ -95,6 +99,7 @@ public final class SettleLoop {
         this.assessor = assessor;
         this.suppressor = suppressor;
         this.guesses = guesses;
+        this.guard = guard;
         this.escalator = escalator;
         this.recoveries = recoveries;
         this.outages = outages;
@@ -219,6 +224,7 @@ public final class SettleLoop {
         for (AlertKey key : run.changedKeys) {
             assessor.reassess(key, evident && alerts.onFreshReadings(key) ? Cause.READING : run.cause, run.now);
         }
+        guesses.readingsArrived(run.changedKeys);
         for (String id : run.changedAlerts) {
             followConclusions(id, run);
         }
@@ -240,9 +246,9 @@ public final class SettleLoop {
         recoveries.review(alertId, run.now);
     }
 
-    /** Applies the causes that are only likely. The alerts must have settled, as such a cause counts by its routes and by those above it. */
+    /** Has alerts wait for the likely causes that are pending. The alerts must have settled, as such a cause counts by its routes and by those above it. */
     private boolean updateGuesses(Run run) {
-        List<String> changed = run.guessRounds < MAX_TEAM_ROUNDS ? guesses.update(run.cause, run.now) : List.of();
+        List<String> changed = run.guessRounds < MAX_TEAM_ROUNDS ? guesses.updateWaits(run.cause, run.now) : List.of();
         if (changed.isEmpty()) {
             return false;
         }
@@ -256,14 +262,24 @@ public final class SettleLoop {
         return ++run.teamRounds <= MAX_TEAM_ROUNDS && outages.update(run.now);
     }
 
+    /** Groups the alerts that probably have one fault. The outages must have settled, as a certain cause comes before any guess. */
+    private boolean updateGroups(Run run) {
+        return run.teamRounds <= MAX_TEAM_ROUNDS && guesses.updateGroups(run.cause, run.now);
+    }
+
     /** Updates the teams that causes affect. The outages must have settled, or a team would be told of a rack that an outage is about to include. */
     private boolean updateTeams(Run run) {
         return run.teamRounds <= MAX_TEAM_ROUNDS && affected.update(run.cause, run.now);
     }
 
-    /** Finds stand-ins for people who cannot be reached. It comes last, as it needs all routes of an alert, also those of its teams. */
+    /** Finds stand-ins for people who cannot be reached. It comes late, as it needs all routes of an alert, also those of its teams. */
     private boolean findStandIns(Run run) {
         return notifications.standIn(run.trigger, run.now);
+    }
+
+    /** Releases what is held back without a reason. It comes last, as it checks all the others. */
+    private boolean guardPages(Run run) {
+        return guard.update(run.now);
     }
 
     /** Fires the rules and leaves the alerts as they are; the next {@link #settle} updates them. */

@@ -8,13 +8,11 @@ import io.tocsin.model.Cause;
 import io.tocsin.model.Life;
 import io.tocsin.model.Route;
 import io.tocsin.model.Suppression;
-import io.tocsin.monitor.causes.CauseChain;
 import io.tocsin.monitor.escalation.EscalationPlanner;
 import io.tocsin.monitor.plan.IncidentTable;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.oncall.Recipients;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -149,15 +147,8 @@ public final class AffectedTeams {
         List<Alert> all = members.consequences.stream()
                 .map(alerts::life)
                 .filter(Objects::nonNull)
-                .sorted(Comparator.comparing(this::placeInChain))
                 .map(Life::alert)
                 .toList();
-        return IncidentTable.naming(cause, all, members.consequences.size());
-    }
-
-    private int placeInChain(Life consequence) {
-        return Suppression.isLikelyConsequence(consequence.alert())
-                ? CauseChain.from(consequence, alerts::life).members().size()
-                : 0;
+        return IncidentTable.naming(cause, List.of(), all);
     }
 }

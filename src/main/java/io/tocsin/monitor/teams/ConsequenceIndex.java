@@ -3,6 +3,8 @@ package io.tocsin.monitor.teams;
 import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.routes.RowTarget;
+import io.tocsin.model.Ack;
+import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
@@ -10,6 +12,7 @@ import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Suppression;
+import io.tocsin.monitor.escalation.AnswerSource;
 import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.monitor.registry.ShownAlerts;
 import io.tocsin.oncall.Recipients;
@@ -28,6 +31,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Sorts the consequences of each cause into teams: those with the same rows, names and severity. A cause that is a consequence itself
@@ -241,6 +245,21 @@ public final class ConsequenceIndex {
         session.concluded().targets(alert.id()).forEach(row -> names.addAll(row.names()));
         return new OutageResponse.Routing(
                 Set.copyOf(rowKeys(alert)), resolve(alert, names), resolve(alert, firstEscalation(alert)));
+    }
+
+    /** The acknowledgements of a cause's teams that may hold for a further consequence, as it would reach their people. */
+    public Set<Ack> acksFor(Life cause, Life further) {
+        OutageResponse.Routing routing = routing(further.alert());
+        Set<String> names = new HashSet<>(routing.receivers());
+        names.addAll(routing.escalatedTo());
+        Set<String> receivers = resolve(
+                further.alert(), session.concluded().routes(further.alert().id()));
+        return cause.tracking().affected().stream()
+                .filter(AffectedTeam::hasOwnAck)
+                .filter(team -> team.route().receivers().equals(receivers)
+                        || AnswerSource.leadTo(names, team.ackedFrom(), cause.alert(), recipients.get(), session.now()))
+                .map(AffectedTeam::ack)
+                .collect(Collectors.toSet());
     }
 
     private List<String> rowKeys(Alert alert) {

@@ -6,19 +6,15 @@ import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
-import io.tocsin.model.OutageResponse;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.escalation.AnswerSource;
 import io.tocsin.monitor.escalation.EscalationPlanner;
 import io.tocsin.monitor.registry.AlertRegistry;
-import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.AccountScope;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Finds the affected teams that a person responds for, and acknowledges, withdraws and escalates for those teams alone. */
 public final class TeamResponses {
@@ -26,19 +22,12 @@ public final class TeamResponses {
     private final RuleSession session;
     private final ConsequenceIndex index;
     private final TeamUpdates updates;
-    private final Supplier<Recipients> recipients;
 
-    public TeamResponses(
-            AlertRegistry alerts,
-            RuleSession session,
-            ConsequenceIndex index,
-            TeamUpdates updates,
-            Supplier<Recipients> recipients) {
+    public TeamResponses(AlertRegistry alerts, RuleSession session, ConsequenceIndex index, TeamUpdates updates) {
         this.alerts = alerts;
         this.session = session;
         this.index = index;
         this.updates = updates;
-        this.recipients = recipients;
     }
 
     /**
@@ -85,21 +74,6 @@ public final class TeamResponses {
         cause.tracking().schedule().rows().forEach(row -> names.addAll(row.names()));
         session.concluded().escalations(id).forEach(one -> names.addAll(one.to()));
         return names;
-    }
-
-    /** The acknowledgements of a cause's teams that may hold for a further consequence, as it would reach their people. */
-    public Set<Ack> acksFor(Life cause, Life further) {
-        OutageResponse.Routing routing = index.routing(further.alert());
-        Set<String> names = new HashSet<>(routing.receivers());
-        names.addAll(routing.escalatedTo());
-        Set<String> receivers = index.resolve(
-                further.alert(), session.concluded().routes(further.alert().id()));
-        return cause.tracking().affected().stream()
-                .filter(AffectedTeam::hasOwnAck)
-                .filter(team -> team.route().receivers().equals(receivers)
-                        || AnswerSource.leadTo(names, team.ackedFrom(), cause.alert(), recipients.get(), session.now()))
-                .map(AffectedTeam::ack)
-                .collect(Collectors.toSet());
     }
 
     /** Stops the escalation of some teams of a firing cause; returns the acknowledgement that stands for them. */

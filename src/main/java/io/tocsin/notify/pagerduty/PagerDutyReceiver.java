@@ -6,7 +6,6 @@ import io.tocsin.model.BoundedMap;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.FencingCheck;
@@ -193,7 +192,7 @@ final class PagerDutyReceiver implements Receiver {
         }
         return notification.answered()
                 || notification.change() == ChangeKind.ACK_EXPIRED
-                || !notification.first() && Reason.heldBack(notification.reason());
+                || notification.followsPause();
     }
 
     /** A later page of the same alert counts however soon it comes, as people have acknowledged and withdrawn in between. */

@@ -6,7 +6,6 @@ import io.tocsin.model.BoundedMap;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Secret;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.DeliveryResult.Delivered;
@@ -123,10 +122,7 @@ final class OpsgenieReceiver implements Receiver {
             result = then(
                     result, () -> request(one, "PUT", path(one.alert(), "priority"), priority, this::classifyPriority));
         }
-        if (worse
-                || one.answered()
-                || one.change() == ChangeKind.ACK_EXPIRED
-                || !one.first() && Reason.heldBack(one.reason())) {
+        if (worse || one.answered() || one.change() == ChangeKind.ACK_EXPIRED || one.followsPause()) {
             reopened.put(one.alert().incidentId(), one.createdAt());
             result = then(result, () -> unacknowledge(one));
         }

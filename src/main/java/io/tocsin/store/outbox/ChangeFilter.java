@@ -46,7 +46,7 @@ public enum ChangeFilter implements Wire {
      * @param unknown the reason to give if it follows up on an alert of which the receiver was not notified
      */
     public Optional<String> skips(Notification one, String unknown) {
-        boolean grows = one.reason() == Reason.CONSEQUENCES && !one.first();
+        boolean grows = one.addsConsequences() && !one.first();
         String reason = switch (this) {
             case ALL -> null;
             case MESSAGES -> message(one, unknown);

@@ -3,7 +3,6 @@ package io.tocsin.store.outbox;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -65,9 +64,7 @@ public final class MergedTriggers {
     /** Whether a trigger has to notify people although its incident may be acknowledged. */
     static boolean opensAgain(Notification one) {
         return one.change() != ChangeKind.FELL
-                && (one.answered()
-                        || one.change() == ChangeKind.ACK_EXPIRED
-                        || !one.first() && Reason.heldBack(one.reason()));
+                && (one.answered() || one.change() == ChangeKind.ACK_EXPIRED || one.followsPause());
     }
 
     /** Opsgenie needs a request of its own to change the priority. */

@@ -93,24 +93,19 @@ public record OutageMessage(List<Notification> needed, String continues, Map<Str
     }
 
     private static boolean begins(Notification one) {
-        return one.first()
-                && (one.change() == ChangeKind.FIRED || one.change() == ChangeKind.RAISED && isLikelyCause(one));
-    }
-
-    private static boolean isLikelyCause(Notification one) {
-        return !Incident.of(one.alert()).effects().isEmpty();
+        return one.first() && one.change() == ChangeKind.FIRED;
     }
 
     /**
-     * Whether people get no new message. They do get one about a likely cause, as "the site fails" does not tell them that a disk is full,
-     * but they are not called again.
+     * Whether people get no new message. They do get one that names likely consequences, of which the earlier one has said nothing, but
+     * they are not called again.
      *
      * @param updatesInPlace whether the receiver shows the cause in the earlier message instead
      */
     public boolean isQuiet(boolean updatesInPlace) {
         return continues != null
                 && (updatesInPlace
-                        || !isLikelyCause(needed.get(0))
+                        || Incident.of(needed.get(0).alert()).effects().isEmpty()
                         || WayKind.of(needed.get(0).receiver()).equals(Optional.of(WayKind.CALL)));
     }
 

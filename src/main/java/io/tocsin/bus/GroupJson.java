@@ -1,0 +1,113 @@
+package io.tocsin.bus;
+
+import io.tocsin.model.GroupLink;
+import io.tocsin.model.GroupState;
+import io.tocsin.model.Mentions;
+import io.tocsin.model.ShownAlert;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The JSON of an alert's part in a group: its link, which is sent with the alert, and its state, which is only stored. */
+final class GroupJson {
+    private static final String STATE = "group";
+
+    private GroupJson() {}
+
+    /** Adds the fields of a link that are set to the JSON of an incident. */
+    static void write(GroupLink link, JsonObject incident) {
+        if (link.causeId() != null) {
+            incident.put("likely_cause", JsonObject.of("id", link.causeId(), "text", link.cause()));
+        }
+        if (link.follows()) {
+            incident.put("led_by", link.leaderId());
+        }
+        if (link.sharesIncident()) {
+            incident.put("shared_with_leader", true);
+        }
+        if (link.released()) {
+            incident.put("released_by_guard", true);
+        }
+        if (link.afterword() != null) {
+            incident.put("still_failing", link.afterword());
+        }
+    }
+
+    static GroupLink link(JsonObject incident) {
+        JsonObject cause = incident.getJsonObject("likely_cause", new JsonObject());
+        return new GroupLink(
+                cause.getString("id"),
+                cause.getString("text"),
+                incident.getString("led_by"),
+                incident.getBoolean("shared_with_leader", false),
+                incident.getBoolean("released_by_guard", false),
+                incident.getString("still_failing"));
+    }
+
+    /** Adds a state to the stored form of the tracking, unless it says nothing. Earlier releases ignore it. */
+    static void write(GroupState state, JsonObject tracking) {
+        if (state.equals(GroupState.NONE)) {
+            return;
+        }
+        JsonObject messages = new JsonObject();
+        new TreeMap<>(state.mentions().messages()).forEach((receiver, at) -> messages.put(receiver, Times.text(at)));
+        List<JsonObject> named = state.mentions().named().entrySet().stream()
+                .sorted(Map.Entry.comparingByKey(OutageResponseJson.BY_NAME))
+                .map(one -> OutageResponseJson.json(one.getKey()).put("at", Times.text(one.getValue())))
+                .toList();
+        JsonObject json = JsonObject.of(
+                        "messages", messages, "named", named, "paused", state.paused(), "overdue", state.overdue())
+                .put("unnamed_since", Times.text(state.unnamedSince()));
+        if (state.waitAfter() != null) {
+            json.put("wait_after", Times.text(state.waitAfter()));
+        }
+        if (state.response() != null) {
+            json.put("response", OutageResponseJson.json(state.response()));
+        }
+        if (state.cover() != null) {
+            json.put("covered_by", state.cover().alertId())
+                    .put("until_repair", state.cover().untilRepair());
+        }
+        if (state.repair() != null) {
+            json.put(
+                    "repair",
+                    JsonObject.of(
+                            "counted",
+                            Times.text(state.repair().counted()),
+                            "until",
+                            Times.text(state.repair().until()),
+                            "readings",
+                            state.repair().readings()));
+        }
+        tracking.put(STATE, json);
+    }
+
+    static GroupState state(Fields tracking) {
+        if (tracking.get(STATE) == null) {
+            return GroupState.NONE;
+        }
+        Fields f = tracking.object(STATE);
+        Map<String, Instant> messages = new HashMap<>();
+        ((Map<?, ?>) f.get("messages"))
+                .forEach((receiver, at) -> messages.put((String) receiver, Instant.parse((String) at)));
+        Map<ShownAlert, Instant> named = new HashMap<>();
+        f.objects("named").forEach(one -> named.put(OutageResponseJson.shown(one), one.time("at")));
+        return new GroupState(
+                new Mentions(messages, named),
+                f.get("response") == null ? null : OutageResponseJson.response(f.object("response")),
+                f.get("covered_by") == null ? null : new GroupState.Cover(f.text("covered_by"), f.flag("until_repair")),
+                f.flag("paused"),
+                f.time("unnamed_since"),
+                f.flag("overdue"),
+                f.duration("wait_after", null),
+                f.get("repair") == null ? null : repair(f.object("repair")));
+    }
+
+    private static GroupState.Repair repair(Fields f) {
+        return new GroupState.Repair(
+                f.time("counted"), f.time("until"), f.required("readings").intValue());
+    }
+}

@@ -1,0 +1,230 @@
+package io.tocsin.monitor.causes;
+
+import io.tocsin.evaluate.RuleSession;
+import io.tocsin.evaluate.parse.CauseLink;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertPhase;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Incident;
+import io.tocsin.model.Life;
+import io.tocsin.model.Suppression;
+import io.tocsin.model.Tracking;
+import io.tocsin.monitor.alert.Deadlines;
+import io.tocsin.monitor.evidence.ProbePasses;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Says which of the likely links between alerts count, and how long an alert waits for a likely cause that is still pending. That wait is
+ * all that a guess suppresses; {@code likely.AlertGroups} does the rest.
+ */
+public final class LikelyLinks {
+    /** A probe that passes this long after the first link of a chain has stopped working does not depend on that chain. */
+    private static final Duration OUTLIVES = Duration.ofMinutes(1);
+
+    private final RuleSession session;
+    private final Function<String, Life> open;
+    private final CauseLinks links;
+    private final CauseFinder certain;
+    private final FlappingCauses flapping;
+    private final ProbePasses passes;
+
+    /**
+     * For the alerts of one cluster.
+     *
+     * @param open an open alert by its id; null if there is none
+     */
+    public LikelyLinks(
+            RuleSession session,
+            Function<String, Life> open,
+            CauseLinks links,
+            CauseFinder certain,
+            FlappingCauses flapping,
+            ProbePasses passes) {
+        this.session = session;
+        this.open = open;
+        this.links = links;
+        this.certain = certain;
+        this.flapping = flapping;
+        this.passes = passes;
+    }
+
+    /** The open likely causes of an alert, those at the beginning of their chain first. */
+    public List<Life> causes(Life life) {
+        Set<String> ids = links.guesses(life.alert().id()).keySet();
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        // whatever passes once it has joined a group is recovering
+        Instant passed = life.link().follows() ? null : passes.lastPass(life);
+        return ids.stream()
+                .map(open)
+                .filter(cause -> cause != null
+                        && (passed == null
+                                || !passed.isAfter(chainStoppedAt(cause).plus(OUTLIVES))))
+                .sorted(Comparator.comparing(this::placeInChain).thenComparing(Life::alert, CauseFinder.CAUSE_FIRST))
+                .toList();
+    }
+
+    /** The open alerts of which one is a likely cause, in the order of their ids. */
+    public List<Life> consequences(Life cause) {
+        return session.concluded().likelyConsequences(cause.alert().id()).stream()
+                .sorted()
+                .map(open)
+                .filter(life -> life != null && explains(cause, life))
+                .toList();
+    }
+
+    /** Whether one alert is a likely cause of another. */
+    public boolean explains(Life cause, Life consequence) {
+        return causes(consequence).stream()
+                .anyMatch(one -> one.alert().id().equals(cause.alert().id()));
+    }
+
+    /** A number that is higher the further up its chain an alert is, as a site has more causes than its proxy. */
+    public int placeInChain(Life life) {
+        return session.concluded().likelyLinks(life.alert().id()).size();
+    }
+
+    /** The longest {@code @wait_after_cause} of the likely links of an alert; null if none has one. */
+    public Duration waitAfterCause(Life life) {
+        return session.concluded().likelyLinks(life.alert().id()).values().stream()
+                .map(CauseLink::waitAfterCause)
+                .filter(Objects::nonNull)
+                .max(Comparator.naturalOrder())
+                .orElse(null);
+    }
+
+    /** When the first link of the chain that leads to an alert stopped working. */
+    private Instant chainStoppedAt(Life last) {
+        Instant first = stoppedAt(last);
+        Set<String> seen = new HashSet<>(Set.of(last.alert().id()));
+        Deque<String> next = new ArrayDeque<>(seen);
+        while (!next.isEmpty()) {
+            for (String id : session.concluded().likelyLinks(next.poll()).keySet()) {
+                Life cause = seen.add(id) ? open.apply(id) : null;
+                if (cause != null) {
+                    first = Deadlines.earliest(first, stoppedAt(cause));
+                    next.add(id);
+                }
+            }
+        }
+        return first;
+    }
+
+    /** The alert about a disk may be days old, so its present severity counts, or a change of its subject such as {@code disk_filled}. */
+    private Instant stoppedAt(Life cause) {
+        Alert alert = cause.alert();
+        Instant severe = cause.tracking().holds().stream()
+                .filter(hold -> hold.severity().compareTo(alert.severity()) >= 0)
+                .map(Tracking.Hold::since)
+                .max(Comparator.naturalOrder())
+                .orElse(alert.since());
+        return Stream.ofNullable(alert.node())
+                .flatMap(node -> session.alertsAbout(node).stream())
+                .map(open)
+                .filter(other -> other != null
+                        && other.alert().change()
+                        && other.alert().subject().equals(alert.subject()))
+                .map(change -> change.alert().since())
+                .reduce(severe, (one, other) -> one.isAfter(other) ? one : other);
+    }
+
+    /** The wait of an alert that has fired for a likely cause, for which people may soon be paged; null if it does not wait. */
+    Suppression awaited(Life life, Predicate<Alert> silenced, Instant now) {
+        Alert alert = life.alert();
+        if (life.link().follows() || CauseFinder.wasAnnounced(life, now)) {
+            return null;
+        }
+        Life awaited = null;
+        for (Life cause : causes(life)) {
+            CauseChain chain = CauseChain.from(cause, open);
+            if (chain.members().stream()
+                    .map(Life::alert)
+                    .anyMatch(one ->
+                            one.id().equals(alert.id()) || silenced.test(one) || certain.isHiddenForEverybody(one))) {
+                continue;
+            }
+            if (!isComing(chain.top(), alert)) {
+                if (chain.top().phase() == AlertPhase.ACTIVE && !isLessSevere(chain.top(), alert)) {
+                    return null;
+                }
+            } else if (awaited == null && !explains(life, cause)) {
+                // of two reports of one fault, the first has no reason to wait for the second
+                awaited = cause;
+            }
+        }
+        Instant until = awaited == null ? now : endOfWait(alert);
+        return until.isAfter(now)
+                ? new Suppression(
+                        Suppression.Kind.POSSIBLE_CONSEQUENCE,
+                        awaited.alert().id(),
+                        null,
+                        Incident.name(awaited.alert()),
+                        now,
+                        until,
+                        null,
+                        true)
+                : null;
+    }
+
+    /** Whether people may soon be paged for a cause, but are not yet. */
+    private boolean isComing(Life cause, Alert alert) {
+        if (cause.alert().state() == AlertState.PENDING
+                || isLessSevere(cause, alert)
+                || flapping.countsAsPending(cause)) {
+            return !cause.alert().stale()
+                    && cause.tracking().holds().stream()
+                            .anyMatch(hold -> hold.severity().compareTo(alert.severity()) >= 0);
+        }
+        Suppression held = cause.alert().suppression();
+        return held != null && held.kind() == Suppression.Kind.POSSIBLE_CONSEQUENCE;
+    }
+
+    /** Whether an alert has waited for a cause for which people are paged now. */
+    boolean hasWaitedFor(Life life) {
+        Life cause = open.apply(life.alert().suppression().id());
+        return cause != null && !isComing(CauseChain.from(cause, open).top(), life.alert());
+    }
+
+    private static boolean isLessSevere(Life cause, Alert alert) {
+        return cause.alert().severity().compareTo(alert.severity()) < 0;
+    }
+
+    /** An alert waits no longer than the alerts may that wait for it, so the waits of a chain do not add up. */
+    private Instant endOfWait(Alert alert) {
+        Instant until = CauseFinder.endOfWait(alert);
+        Set<String> seen = new HashSet<>();
+        Deque<String> next = new ArrayDeque<>(below(alert.id()));
+        while (!next.isEmpty()) {
+            Life life = open.apply(next.poll());
+            Suppression held = life == null ? null : life.alert().suppression();
+            if (held != null
+                    && held.isByAlert()
+                    && life.tracking().heard().isEmpty()
+                    && seen.add(life.alert().id())) {
+                until = Deadlines.earliest(until, CauseFinder.endOfWait(life.alert()));
+                next.addAll(below(life.alert().id()));
+            }
+        }
+        return until;
+    }
+
+    private List<String> below(String causeId) {
+        return Stream.of(
+                        session.concluded().consequences(causeId),
+                        session.concluded().likelyConsequences(causeId))
+                .flatMap(Set::stream)
+                .toList();
+    }
+}

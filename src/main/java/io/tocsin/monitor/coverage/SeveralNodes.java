@@ -1,0 +1,269 @@
+package io.tocsin.monitor.coverage;
+
+import io.tocsin.evaluate.RuleSession;
+import io.tocsin.model.Ack;
+import io.tocsin.model.AffectedTeam;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Cause;
+import io.tocsin.model.Incident;
+import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.Life;
+import io.tocsin.model.Outage;
+import io.tocsin.model.OutageResponse;
+import io.tocsin.model.Severity;
+import io.tocsin.model.ShownAlert;
+import io.tocsin.model.Silence;
+import io.tocsin.model.Suppression;
+import io.tocsin.model.Tracking;
+import io.tocsin.monitor.alert.Decision;
+import io.tocsin.monitor.registry.AlertFollower;
+import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.silence.AccountScope;
+import io.tocsin.silence.MatcherSet;
+import io.tocsin.silence.SilenceIndex;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which critical alerts a cause may hold back that stands for several nodes, such as a silent rack. Such a cause may stay open for
+ * days, and its message was about the nodes that it had then. So it holds back only what began in its wave, and only what each response to
+ * it covers. The servers of an outage are judged before they join it, and {@code outage.OutageResponses} records the responses there.
+ */
+public final class SeveralNodes implements AlertFollower {
+    private static final String UNREACHABLE = "nodes_unreachable";
+    private static final Set<String> PLACES = Set.of("nodes_silent", UNREACHABLE);
+
+    private final AlertRegistry alerts;
+    private final RuleSession session;
+    private final Supplier<SilenceIndex> silences;
+    private final Function<Alert, OutageResponse.Routing> routing;
+    private final BiFunction<Life, Life, Set<Ack>> teamAcks;
+
+    /**
+     * For one cluster.
+     *
+     * @param silences gives the silences in force
+     * @param routing gives whom an open alert would reach by itself
+     * @param teamAcks gives those acknowledgements of a cause's teams that would hold for a further consequence
+     */
+    public SeveralNodes(
+            AlertRegistry alerts,
+            RuleSession session,
+            Supplier<SilenceIndex> silences,
+            Function<Alert, OutageResponse.Routing> routing,
+            BiFunction<Life, Life, Set<Ack>> teamAcks) {
+        this.alerts = alerts;
+        this.session = session;
+        this.silences = silences;
+        this.routing = routing;
+        this.teamAcks = teamAcks;
+    }
+
+    /** Whether an alert is about the nodes of one rack, switch, proxy or observer. */
+    public static boolean isPlace(Alert alert) {
+        return PLACES.contains(alert.alertType());
+    }
+
+    /** Whether a cause may hold back an alert that the rules name as its certain consequence. */
+    public boolean mayHide(Life cause, Life life, Instant now) {
+        Alert alert = life.alert();
+        boolean isLoss = Set.of(ResponseCoverage.DEAD, ResponseCoverage.SILENT).contains(alert.alertType());
+        boolean isJudgedHere = Outage.isAbout(cause.alert())
+                ? !isLoss && !isPlace(alert)
+                : isPlace(cause.alert()) && cause.alert().node() == null && !Outage.isAbout(alert);
+        if (!isJudgedHere
+                || alert.severity() != Severity.CRITICAL
+                || cause.alert().state() == AlertState.PENDING
+                || session.concluded().inhibits(cause.alert().id(), alert.id())) {
+            return true;
+        }
+        Instant wave = waveOf(cause);
+        boolean isInWave = !alert.since().isAfter(waveEnd(cause));
+        Set<String> holding = responseIds(cause, teamAcks.apply(cause, life).stream(), now);
+        if (holding.isEmpty()) {
+            return isInWave || isSilenced(cause.alert()) || isHeldBy(alert, cause) && wasCounted(life, cause);
+        }
+        ResponseCoverage.Candidate candidate = new ResponseCoverage.Candidate(
+                ShownAlert.of(alert),
+                alert.node(),
+                isInWave ? wave : null,
+                () -> routing.apply(alert),
+                () -> alert.perLabelSet().stream()
+                        .<Map<String, String>>map(MatcherSet::labels)
+                        .toList());
+        // a response without a record is from 0.2.0, and covers what it has held back so far
+        return holding.stream()
+                .allMatch(id -> cause.tracking().responses().stream()
+                        .filter(one -> one.id().equals(id))
+                        .findFirst()
+                        .map(one -> ResponseCoverage.covers(one, candidate))
+                        .orElse(isHeldBy(alert, cause) || Outage.isAbout(cause.alert())));
+    }
+
+    /** When the present wave began, in whole seconds. An alert that flaps has a new one with each return. */
+    private static Instant waveOf(Life cause) {
+        Instant began = Outage.isAbout(cause.alert())
+                ? Outage.beganOf(cause.alert())
+                : cause.tracking().holds().stream()
+                        .map(Tracking.Hold::since)
+                        .min(Comparator.naturalOrder())
+                        .orElse(cause.alert().since());
+        return began.truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private static Instant waveEnd(Life cause) {
+        Instant fired = cause.alert().firedAt();
+        return (waveOf(cause).isAfter(fired) ? waveOf(cause) : fired).plus(Incident.ONE_OUTAGE);
+    }
+
+    private static boolean wasCounted(Life consequence, Life cause) {
+        return cause.tracking().group().mentions().messages().values().stream()
+                .anyMatch(at -> !at.isBefore(consequence.alert().firedAt().truncatedTo(ChronoUnit.MICROS)));
+    }
+
+    private static boolean isHeldBy(Alert alert, Life cause) {
+        return Suppression.isConsequence(alert)
+                && alert.suppression().id().equals(cause.alert().id());
+    }
+
+    private static boolean isSilenced(Alert alert) {
+        return alert.suppression() != null
+                && (alert.suppression().kind() == Suppression.Kind.SILENCE
+                        || alert.suppression().kind() == Suppression.Kind.MAINTENANCE);
+    }
+
+    /** Those of its own acknowledgement, of some of its teams, and of the silence that holds it back if that was made from it. */
+    private Set<String> responseIds(Life cause, Stream<Ack> ofTeams, Instant now) {
+        Set<String> ids = new TreeSet<>();
+        Stream.concat(Stream.ofNullable(cause.alert().ack()), ofTeams)
+                .forEach(ack -> ids.add(OutageResponse.idOfAck(ack.by())));
+        Stream.ofNullable(silenceMadeFrom(cause.alert(), now))
+                .forEach(one -> ids.add(OutageResponse.idOfSilence(one.id())));
+        return ids;
+    }
+
+    /** A silence that names a rack before it is lost announces work there, and covers all of it. Null if there is no other. */
+    private Silence silenceMadeFrom(Alert cause, Instant now) {
+        return !isSilenced(cause)
+                ? null
+                : silences.get().naming(cause.key(), cause.id(), now).stream()
+                        .filter(one -> one.id().equals(cause.suppression().id())
+                                && !one.updatedAt().isBefore(cause.since()))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /** Records the responses to a place that are new, and forgets those that have ended. */
+    @Override
+    public void changed(Decision.Changed changed, Life stored, Cause trigger, Instant now) {
+        Life cause = isPlace(stored.alert()) ? alerts.life(stored.alert().id()) : null;
+        if (cause == null || cause.alert().state() == AlertState.PENDING) {
+            return;
+        }
+        Set<String> standing = responseIds(
+                cause,
+                cause.tracking().affected().stream()
+                        .filter(AffectedTeam::hasOwnAck)
+                        .map(AffectedTeam::ack),
+                now);
+        List<OutageResponse> responses = new ArrayList<>(cause.tracking().responses());
+        responses.removeIf(one -> !standing.remove(one.id()));
+        Silence silence = silenceMadeFrom(cause.alert(), now);
+        for (String id : standing) {
+            boolean isLimited = silence != null
+                    && id.equals(OutageResponse.idOfSilence(silence.id()))
+                    && !silence.accountMatchers().isEmpty();
+            responses.add(given(id, cause, isLimited ? List.of(silence.accountMatchers()) : List.of(), null));
+        }
+        store(cause, responses);
+    }
+
+    /**
+     * Records for what an acknowledgement was given that a place has just got. Nothing happens for any other alert.
+     *
+     * @param shownAt the time of the message to which the person has responded; null if that person has seen the present state
+     * @return whether some consequence may have to be released
+     */
+    public boolean acknowledged(String alertId, String by, AccountScope scope, Instant shownAt) {
+        Life cause = alerts.life(alertId);
+        if (cause == null || !isPlace(cause.alert())) {
+            return false;
+        }
+        List<OutageResponse> responses = new ArrayList<>(cause.tracking().responses());
+        responses.replaceAll(one -> one.id().equals(OutageResponse.idOfAck(by))
+                ? given(one.id(), cause, scope.alternatives(), shownAt)
+                : one);
+        store(cause, responses);
+        return shownAt != null;
+    }
+
+    private void store(Life cause, List<OutageResponse> responses) {
+        if (!responses.equals(cause.tracking().responses())) {
+            alerts.replaceAndStore(new Life(cause.alert(), cause.tracking().withResponses(responses), cause.because()));
+        }
+    }
+
+    private OutageResponse given(String id, Life cause, List<List<LabelMatcher>> matchers, Instant shownAt) {
+        Alert place = cause.alert();
+        List<Alert> held = heldBelow(place.id(), shownAt);
+        Set<ShownAlert> shown = held.stream().map(ShownAlert::of).collect(Collectors.toCollection(HashSet::new));
+        Set<OutageResponse.Routing> routings = new HashSet<>(Set.of(routing.apply(place)));
+        held.forEach(one -> routings.add(routing.apply(one)));
+        // its message lists nodes whose own alerts may fire only later
+        String type = place.alertType().equals(UNREACHABLE) ? ResponseCoverage.DEAD : ResponseCoverage.SILENT;
+        session.nodesOf(place).stream()
+                .filter(node -> shownAt == null || hadAlertBy(node, shownAt))
+                .forEach(node -> shown.add(ResponseCoverage.server(type, node, place.severity())));
+        shown.add(ShownAlert.of(place));
+        return new OutageResponse(id, shownAt, Set.of(), waveOf(cause), routings, matchers, shown);
+    }
+
+    private boolean hadAlertBy(String node, Instant at) {
+        return session.alertsAbout(node).stream()
+                .map(alerts::life)
+                .anyMatch(life -> life != null && beganBy(life.alert(), at));
+    }
+
+    private static boolean beganBy(Alert alert, Instant at) {
+        return !alert.since().truncatedTo(ChronoUnit.MICROS).isAfter(at);
+    }
+
+    /**
+     * The alerts that a cause holds back, also through others.
+     *
+     * @param until only those that had begun by then; null for all
+     */
+    public List<Alert> heldBelow(String causeId, Instant until) {
+        // by their suppressions, as after a restart the rules name some causes again only when readings are back
+        Map<String, List<Alert>> byCause = alerts.openLives().stream()
+                .map(Life::alert)
+                .filter(Suppression::isConsequence)
+                .collect(Collectors.groupingBy(one -> one.suppression().id()));
+        List<Alert> held = new ArrayList<>();
+        Deque<String> next = new ArrayDeque<>(List.of(causeId));
+        while (!next.isEmpty()) {
+            for (Alert one : Objects.requireNonNullElse(byCause.remove(next.poll()), List.<Alert>of())) {
+                held.add(one);
+                next.add(one.id());
+            }
+        }
+        held.removeIf(one -> until != null && !beganBy(one, until));
+        return held;
+    }
+}

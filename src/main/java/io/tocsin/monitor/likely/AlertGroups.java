@@ -1,0 +1,312 @@
+package io.tocsin.monitor.likely;
+
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Cause;
+import io.tocsin.model.EffectsText;
+import io.tocsin.model.GroupLink;
+import io.tocsin.model.GroupState;
+import io.tocsin.model.Incident;
+import io.tocsin.model.Life;
+import io.tocsin.model.Suppression;
+import io.tocsin.model.Text;
+import io.tocsin.model.Tracking;
+import io.tocsin.monitor.alert.Deadlines;
+import io.tocsin.monitor.alert.Signal;
+import io.tocsin.monitor.causes.LikelyLinks;
+import io.tocsin.monitor.registry.AlertRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Has alerts join and leave their groups once the rules have settled, and gives each its likely cause.
+ *
+ * <pre>
+ * the alert                                               then
+ * ------------------------------------------------------  -------------------------------------------------------------
+ * is about to page, and {@link Leaders} finds it a leader         it follows that one
+ * was shown to somebody who has acknowledged another one  it is acknowledged too
+ * has outlasted its leader, or the cause that covers it   it pages after its {@link RepairWait}
+ * has a leader that stands for it no longer               it pages at once, and escalates as it would have alone
+ * has followed for five minutes, unnamed at PagerDuty     it gets an incident of its own, and goes on following
+ * </pre>
+ */
+public final class AlertGroups {
+    /** An incident or a call cannot be told of a further alert quietly, so it is told loudly after this time. */
+    static final Duration UNNAMED_FOR = Duration.ofMinutes(5);
+
+    private final AlertRegistry alerts;
+    private final GroupAgenda agenda;
+    private final LikelyLinks links;
+    private final Leaders leaders;
+    private final GroupResponses responses;
+    private final RepairWait repairs;
+    private final Predicate<String> keepsIncidents;
+
+    /**
+     * For the alerts of one cluster.
+     *
+     * @param keepsIncidents whether a receiver keeps incidents
+     */
+    public AlertGroups(
+            AlertRegistry alerts,
+            GroupAgenda agenda,
+            LikelyLinks links,
+            Leaders leaders,
+            GroupResponses responses,
+            RepairWait repairs,
+            Predicate<String> keepsIncidents) {
+        this.alerts = alerts;
+        this.agenda = agenda;
+        this.links = links;
+        this.leaders = leaders;
+        this.responses = responses;
+        this.repairs = repairs;
+        this.keepsIncidents = keepsIncidents;
+    }
+
+    /** Handles what has changed or is due, and returns the ids of the alerts that it has changed. The rules have to fire if there are any. */
+    public List<String> update(Cause trigger, Instant now) {
+        List<String> changed = new ArrayList<>();
+        // causes come first; of two alerts that explain each other, the later one comes first and follows
+        List<Life> due = new ArrayList<>(agenda.drain());
+        due.sort(Comparator.comparing(links::placeInChain).thenComparing(Life.OLDEST_FIRST.reversed()));
+        for (Life one : due) {
+            String id = one.alert().id();
+            Life before = alerts.life(id);
+            if (before != null) {
+                review(before, trigger, now);
+                Life after = alerts.life(id);
+                if (before.alert().revision() != after.alert().revision()
+                        || before.tracking().group().paused()
+                                != after.tracking().group().paused()) {
+                    changed.add(id);
+                }
+            }
+        }
+        return changed;
+    }
+
+    private void review(Life life, Cause trigger, Instant now) {
+        String id = life.alert().id();
+        GroupState state = life.tracking().group();
+        if (!life.alert().acknowledged() && (state.cover() != null || state.response() != null)) {
+            store(life.with(state.answered(null, null)));
+        }
+        if (!life.phase().mayNotify()) {
+            store(alone(alerts.life(id), false));
+            agenda.reviewAt(life.alert().key(), null);
+            return;
+        }
+        if (agenda.isFresh(life) && !life.alert().acknowledged()) {
+            join(alerts.life(id), leaders.forFresh(alerts.life(id), now), true, trigger, now);
+        }
+        if (!life.alert().acknowledged()) {
+            responses.cover(alerts.life(id), now);
+        }
+        goOn(alerts.life(id), trigger, now);
+        nameCause(alerts.life(id), trigger, now);
+        pageIfUnnamed(alerts.life(id), trigger, now);
+        state = alerts.life(id).tracking().group();
+        Instant next = Deadlines.earliest(
+                state.repair() == null ? null : later(state.repair().until(), now),
+                state.unnamedSince() == null ? null : later(state.unnamedSince().plus(UNNAMED_FOR), now));
+        agenda.reviewAt(life.alert().key(), next);
+    }
+
+    private static Instant later(Instant at, Instant now) {
+        return at.isAfter(now) ? at : null;
+    }
+
+    /** Keeps an alert with its leader and under its acknowledgement, or lets it wait, or releases it. */
+    private void goOn(Life life, Cause trigger, Instant now) {
+        GroupState.Cover cover = life.tracking().group().cover();
+        boolean outlastsCause =
+                cover != null && cover.untilRepair() && leaders.isOver(alerts.life(cover.alertId()), life, now);
+        if (!outlastsCause && !life.link().follows()) {
+            stopWaiting(life, now);
+            return;
+        }
+        Life leader = outlastsCause ? null : leaders.forFollower(life, now);
+        Life present = alerts.life(life.link().leaderId());
+        if (leader != null) {
+            join(life, leader, false, trigger, now);
+            stopWaiting(alerts.life(life.alert().id()), now);
+        } else if (!outlastsCause && life.alert().acknowledged()) {
+            store(alone(life, false));
+        } else if (outlastsCause
+                || leaders.isOver(present, life, now)
+                || trigger != Cause.RULES && leaders.goesOnLeading(present, life, now)) {
+            // in the last case only their link has ended, as when a disk has room again before its alert resolves
+            waitOrRelease(life, trigger, now);
+        } else if (!life.tracking().isNormal()) {
+            String why = present.alert().acknowledged()
+                    ? " was acknowledged without this alert"
+                    : " no longer pages for this alert";
+            release(
+                    life,
+                    "the alert that has paged first, " + GroupWording.name(present.alert(), life.alert()) + "," + why,
+                    false,
+                    trigger,
+                    now);
+        }
+    }
+
+    private void waitOrRelease(Life life, Cause trigger, Instant now) {
+        GroupState.Repair wait = repairs.of(life, now);
+        if (RepairWait.isOver(wait, life, now)) {
+            release(life, GroupWording.afterRepair(life, alerts.life(life.link().causeId())), true, trigger, now);
+        } else {
+            storeWait(life, wait, now);
+        }
+    }
+
+    private void stopWaiting(Life life, Instant now) {
+        storeWait(life, null, now);
+    }
+
+    private void storeWait(Life life, GroupState.Repair wait, Instant now) {
+        if (!Objects.equals(wait, life.tracking().group().repair())) {
+            store(life.with(life.tracking().group().waiting(wait)));
+            alerts.schedule(life.alert().key(), now);
+        }
+    }
+
+    /**
+     * Has an alert page by itself, unless it can follow another one that does so now.
+     *
+     * @param why one line for people
+     * @param anew whether its escalation begins at level 0
+     */
+    public void release(Life life, String why, boolean anew, Cause trigger, Instant now) {
+        String id = life.alert().id();
+        alerts.command(
+                life.with(life.tracking().group().answered(null, null).waiting(null)),
+                new Signal.Release(why, anew, trigger),
+                now);
+        agenda.makeFresh(id);
+        join(alerts.life(id), leaders.forFresh(alerts.life(id), now), true, trigger, now);
+    }
+
+    /**
+     * Puts an alert behind a leader.
+     *
+     * @param leader null to have it page by itself
+     * @param fresh whether it is about to be announced
+     */
+    private void join(Life life, Life leader, boolean fresh, Cause trigger, Instant now) {
+        if (leader == null) {
+            store(alone(life, true));
+            return;
+        }
+        GroupState state = life.tracking().group().pausing(leaders.pauses(leader, life));
+        // the rules may have withdrawn the link by the time of the repair
+        Duration waitAfter = links.waitAfterCause(life);
+        state = fresh || waitAfter != null ? state.waitingAfter(waitAfter) : state;
+        Life joined = life.with(fresh ? state.waiting(null) : state)
+                .with(life.link().following(leader.alert().id()));
+        if (leader.alert().id().equals(life.link().leaderId())) {
+            store(joined);
+        } else {
+            alerts.commandQuietly(
+                    joined,
+                    new Signal.Reroute(
+                            "grouped with " + Incident.name(leader.alert()) + ", which pages for both", trigger),
+                    now);
+        }
+    }
+
+    /**
+     * An alert without its leader. It keeps the incident that it shares only if nothing else would close that, or nothing opens another.
+     *
+     * @param pages whether it is about to be announced
+     */
+    private Life alone(Life life, boolean pages) {
+        GroupLink link = life.link();
+        if (!link.follows()) {
+            return life;
+        }
+        boolean staysOpen = alerts.life(link.leaderId()) != null && isInIncident(alerts.life(link.leaderId()), life)
+                || pages && agenda.dependents(link.leaderId()).stream().anyMatch(other -> isInIncident(other, life));
+        boolean isUnanswered = !life.alert().acknowledged();
+        Life apart = link.sharesIncident() && staysOpen && isUnanswered ? withOwnIncident(life) : life;
+        return apart.with(apart.link().following(null))
+                .with(apart.tracking()
+                        .group()
+                        .pausing(false)
+                        .unnamed(null, false)
+                        .waiting(null));
+    }
+
+    private static boolean isInIncident(Life other, Life life) {
+        return !other.alert().id().equals(life.alert().id())
+                && Objects.equals(other.alert().incidentId(), life.alert().incidentId());
+    }
+
+    private Life withOwnIncident(Life life) {
+        Alert alert = life.alert();
+        Tracking old = life.tracking();
+        Set<String> heard = new HashSet<>(old.heard());
+        heard.removeIf(keepsIncidents);
+        return new Life(
+                alert.in(Incident.of(alert).withId(alert.id()).with(life.link().sharingIncident(false))),
+                old.withReceivers(heard, old.passedOver(), old.reminders()),
+                life.because());
+    }
+
+    private void pageIfUnnamed(Life life, Cause trigger, Instant now) {
+        GroupState state = life.tracking().group();
+        Life leader = alerts.life(life.link().leaderId());
+        if (state.unnamedSince() == null
+                || state.unnamedSince().plus(UNNAMED_FOR).isAfter(now)
+                || leader == null
+                || life.alert().acknowledged()
+                || life.tracking().isNormal()) {
+            return;
+        }
+        Life apart = life.link().sharesIncident() && isInIncident(leader, life) ? withOwnIncident(life) : life;
+        String why = "no incident or call has named it for " + Text.duration(UNNAMED_FOR);
+        alerts.command(apart.with(state.unnamed(null, true)), new Signal.Reroute(why, trigger), now);
+    }
+
+    /** Notes the likely cause of an alert for its messages, whether the two are in one group or not. */
+    private void nameCause(Life life, Cause trigger, Instant now) {
+        Life cause = links.causes(life).stream()
+                .filter(one -> one.alert().state() != AlertState.PENDING
+                        && (!one.tracking().isNormal()
+                                || one.alert().id().equals(life.link().causeId()))
+                        && (!links.explains(life, one)
+                                || one.alert().id().equals(life.link().leaderId())))
+                .min(Comparator.comparing(links::placeInChain)
+                        .thenComparing(one -> Suppression.isConsequence(one.alert()))
+                        .thenComparing(
+                                one -> !one.alert().id().equals(life.link().causeId())))
+                .orElse(null);
+        String causeId = cause == null ? null : cause.alert().id();
+        // the message after a repair names the cause that is over
+        if (Objects.equals(causeId, life.link().causeId())
+                || life.tracking().group().repair() != null) {
+            return;
+        }
+        if (cause == null) {
+            store(life.with(life.link().withCause(null, null)));
+        } else {
+            Life named = life.with(life.link().withCause(causeId, EffectsText.of(cause.alert(), life.alert())));
+            alerts.commandQuietly(
+                    named, new Signal.Reroute("probably because of " + Incident.name(cause.alert()), trigger), now);
+        }
+    }
+
+    private void store(Life life) {
+        if (life != alerts.life(life.alert().id())) {
+            alerts.replaceAndStore(life);
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package io.tocsin.monitor.likely;
+
+import io.tocsin.evaluate.AlertConclusions;
+import io.tocsin.evaluate.RuleSession;
+import io.tocsin.model.AlertKey;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Cause;
+import io.tocsin.model.GroupLink;
+import io.tocsin.model.GroupState;
+import io.tocsin.model.Life;
+import io.tocsin.monitor.alert.Deadlines;
+import io.tocsin.monitor.alert.Decision;
+import io.tocsin.monitor.registry.AlertFollower;
+import io.tocsin.monitor.registry.AlertRegistry;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Knows the members of each group, which alerts are about to page, and which ones {@link AlertGroups} has to look at. Nothing is stored. */
+public final class GroupAgenda implements AlertFollower {
+    private final RuleSession session;
+    private final AlertRegistry alerts;
+
+    /** By the id of an alert, which may have resolved, those that follow it or that its acknowledgement covers. */
+    private final Map<String, Set<String>> dependents = new HashMap<>();
+
+    private final Set<String> fresh = new LinkedHashSet<>();
+    private final Set<String> changed = new HashSet<>();
+    private final Deadlines deadlines = new Deadlines();
+
+    /** With the groups of the restored alerts, which are all due to be looked at. */
+    public GroupAgenda(RuleSession session, AlertRegistry alerts) {
+        this.session = session;
+        this.alerts = alerts;
+        alerts.openLives().forEach(life -> index(null, life));
+        alerts.openLives().forEach(life -> changed(life.alert().id()));
+    }
+
+    @Override
+    public void replaced(Life before, Life after) {
+        index(before, after);
+        if (after != null
+                && after.phase().mayNotify()
+                && (before == null
+                        || !before.phase().mayNotify()
+                        || before.alert().severity().compareTo(after.alert().severity()) < 0)) {
+            fresh.add(after.alert().id());
+        }
+        if (after == null && before != null) {
+            // the rules still know its links
+            changed(before.alert().id());
+            changed.addAll(session.concluded().likelyConsequences(before.alert().id()));
+            deadlines.remove(before.alert().key());
+        }
+    }
+
+    private void index(Life before, Life after) {
+        above(before)
+                .forEach(id -> dependents.computeIfPresent(
+                        id, (any, ids) -> ids.remove(before.alert().id()) && ids.isEmpty() ? null : ids));
+        above(after)
+                .forEach(id -> dependents
+                        .computeIfAbsent(id, any -> new TreeSet<>())
+                        .add(after.alert().id()));
+    }
+
+    private static List<String> above(Life life) {
+        GroupState.Cover cover = life == null ? null : life.tracking().group().cover();
+        return life == null || cover == null && !life.link().follows()
+                ? List.of()
+                : Stream.of(life.link().leaderId(), cover == null ? null : cover.alertId())
+                        .filter(Objects::nonNull)
+                        .toList();
+    }
+
+    @Override
+    public void changed(Decision.Changed change, Life stored, Cause cause, Instant now) {
+        changed(stored.alert().id());
+    }
+
+    /** Notes that an alert, its readings, its routes or its links may have changed. */
+    public void changed(String alertId) {
+        Life life = alerts.life(alertId);
+        if (session.concluded().hasGuessed() || dependents.containsKey(alertId) || life != null && takesPart(life)) {
+            changed.add(alertId);
+        }
+    }
+
+    /** Notes that the findings of a key have changed. That matters only to an alert that counts its readings. */
+    public void readingArrived(AlertKey key) {
+        Life life = alerts.life(key);
+        if (life != null && life.tracking().group().repair() != null) {
+            changed.add(life.alert().id());
+        }
+    }
+
+    private static boolean takesPart(Life life) {
+        return !life.link().equals(GroupLink.NONE)
+                || life.tracking().group().cover() != null
+                || life.tracking().group().response() != null;
+    }
+
+    /** The alerts to look at: those that have changed, and all whose group or likely cause may change with them. */
+    List<Life> drain() {
+        if (changed.isEmpty()) {
+            return List.of();
+        }
+        AlertConclusions concluded = session.concluded();
+        Set<String> causes = new HashSet<>();
+        Deque<String> next = new ArrayDeque<>(changed);
+        while (!next.isEmpty()) {
+            String id = next.poll();
+            Stream.of(
+                            concluded.consequences(id),
+                            concluded.likelyConsequences(id),
+                            dependents.getOrDefault(id, Set.of()))
+                    .flatMap(Set::stream)
+                    .filter(changed::add)
+                    .forEach(next::add);
+            Life life = alerts.life(id);
+            if (life != null && life.tracking().group().response() != null) {
+                // its acknowledgement may cover these
+                Stream.of(life.link().leaderId(), life.link().causeId())
+                        .filter(Objects::nonNull)
+                        .forEach(causes::add);
+            }
+        }
+        changed.addAll(causes);
+        List<Life> lives = changed.stream()
+                .map(alerts::life)
+                .filter(life -> life != null && life.alert().state() != AlertState.PENDING)
+                .filter(life -> takesPart(life)
+                        || !concluded.likelyLinks(life.alert().id()).isEmpty()
+                        || !concluded.likelyConsequences(life.alert().id()).isEmpty())
+                .toList();
+        changed.clear();
+        return lives;
+    }
+
+    /** The open alerts that follow one, or that its acknowledgement covers, in the order of their ids. */
+    public List<Life> dependents(String alertId) {
+        return dependents.getOrDefault(alertId, Set.of()).stream()
+                .map(alerts::life)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** Whether an alert has fired, risen or been released in the step that is being built, so that nobody was paged for that yet. */
+    public boolean isFresh(Life life) {
+        return fresh.contains(life.alert().id());
+    }
+
+    /** The open alerts that are {@linkplain #isFresh fresh}. */
+    Stream<Life> fresh() {
+        return fresh.stream().map(alerts::life).filter(Objects::nonNull);
+    }
+
+    /** Notes that an alert is about to page, although it has neither fired nor risen. */
+    public void makeFresh(String alertId) {
+        fresh.add(alertId);
+        changed.add(alertId);
+    }
+
+    /** Notes an alert whose notifications were just planned, as it may have begun to wait for a page of its own. */
+    public void planned(Life life, Instant now) {
+        if (now.equals(life.tracking().group().unnamedSince())
+                && life.tracking().group().repair() == null) {
+            reviewAt(life.alert().key(), now.plus(AlertGroups.UNNAMED_FOR));
+        }
+    }
+
+    /** The notifications of the step are planned. */
+    public void endStep() {
+        fresh.clear();
+    }
+
+    /** Has an alert looked at again at an instant; null for never. */
+    void reviewAt(AlertKey key, Instant at) {
+        deadlines.set(key, at);
+    }
+
+    /** When {@link #runDeadlines} has to be called next; null if nothing is due. */
+    public Instant nextDeadline() {
+        return deadlines.next();
+    }
+
+    /** Has the next pass look at the alerts whose wait is over. */
+    public void runDeadlines(Instant now) {
+        deadlines.due(now).stream()
+                .map(alerts::life)
+                .filter(Objects::nonNull)
+                .forEach(life -> changed.add(life.alert().id()));
+    }
+}

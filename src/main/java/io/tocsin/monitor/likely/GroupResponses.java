@@ -1,0 +1,136 @@
+package io.tocsin.monitor.likely;
+
+import io.tocsin.model.Ack;
+import io.tocsin.model.GroupState;
+import io.tocsin.model.Incident;
+import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.Life;
+import io.tocsin.model.OutageResponse;
+import io.tocsin.model.ShownAlert;
+import io.tocsin.monitor.alert.Signal;
+import io.tocsin.monitor.causes.CauseChain;
+import io.tocsin.monitor.causes.LikelyLinks;
+import io.tocsin.monitor.coverage.ResponseCoverage;
+import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.silence.AccountScope;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Applies an acknowledgement to the other alerts of a fault. It records what the author was shown, and each of those alerts that is in the
+ * same group, or is a likely consequence for the same people, gets the same acknowledgement.
+ */
+public final class GroupResponses {
+    private final AlertRegistry alerts;
+    private final LikelyLinks links;
+    private final RouteComparison routes;
+    private final GroupAgenda agenda;
+
+    /** For the alerts of one cluster. */
+    public GroupResponses(AlertRegistry alerts, LikelyLinks links, RouteComparison routes, GroupAgenda agenda) {
+        this.alerts = alerts;
+        this.links = links;
+        this.routes = routes;
+        this.agenda = agenda;
+    }
+
+    /**
+     * Records what an acknowledgement covers that an alert has just got.
+     *
+     * @param until the time of the last message that its author has seen
+     */
+    public void acknowledged(String alertId, AccountScope scope, Instant until) {
+        Life life = alerts.life(alertId);
+        GroupState state = life.tracking().group();
+        if (!state.mentions().named().isEmpty() || !agenda.dependents(alertId).isEmpty()) {
+            alerts.replaceAndStore(life.with(state.answered(given(life, scope.alternatives(), until), null)));
+            agenda.changed(alertId);
+        }
+    }
+
+    /** A response in a message covers what that receiver was told. Any other one also covers the followers that had a message of their own. */
+    private OutageResponse given(Life life, List<List<LabelMatcher>> matchers, Instant until) {
+        Ack ack = life.alert().ack();
+        Set<ShownAlert> shown = new HashSet<>(life.tracking().group().mentions().shown(ack.via(), until));
+        if (ack.via() == null) {
+            agenda.dependents(life.alert().id()).stream()
+                    .filter(one -> one.tracking().group().mentions().messages().values().stream()
+                            .anyMatch(at -> !at.isBefore(one.severeSince().truncatedTo(ChronoUnit.MICROS))))
+                    .forEach(one -> shown.add(ShownAlert.of(one.alert())));
+        }
+        return new OutageResponse(OutageResponse.idOfAck(ack.by()), until, Set.of(), null, Set.of(), matchers, shown);
+    }
+
+    /** Whether the author of one alert's acknowledgement was shown another alert, and may respond for it. */
+    boolean covers(Life answered, Life life) {
+        OutageResponse response =
+                answered.alert().acknowledged() ? answered.tracking().group().response() : null;
+        return response != null
+                && ResponseCoverage.covers(response, ResponseCoverage.Candidate.alone(life.alert()))
+                && (response.matchers().isEmpty()
+                        || AccountScope.of("", response.matchers()).allows(life.alert()));
+    }
+
+    /** Acknowledges a firing alert if the acknowledgement of another one covers it; returns whether one does. */
+    boolean cover(Life life, Instant now) {
+        String id = life.alert().id();
+        Stream<Life> causes = links.causes(life).stream()
+                .map(cause -> CauseChain.from(cause, alerts::life).top())
+                .filter(cause -> covers(cause, life)
+                        && cause.alert().severity().compareTo(life.alert().severity()) >= 0
+                        && routes.includes(cause, life));
+        Life cause = causes.findFirst().orElse(null);
+        Life answered = cause != null
+                ? cause
+                : group(life).filter(other -> covers(other, life)).findFirst().orElse(null);
+        if (answered == null) {
+            return false;
+        }
+        Ack ack = answered.alert().ack();
+        alerts.command(life, new Signal.ShareAck(ack, Incident.name(answered.alert())), now);
+        Life after = alerts.life(id);
+        OutageResponse response = answered.tracking().group().response();
+        // the same person has had the messages about this alert too
+        OutageResponse own = given(after, response.matchers(), response.asOf());
+        GroupState.Cover cover =
+                new GroupState.Cover(answered.alert().id(), cause != null && !links.explains(life, cause));
+        alerts.replaceAndStore(
+                after.with(after.tracking().group().answered(own, cover).waitingAfter(links.waitAfterCause(after))));
+        return true;
+    }
+
+    /** The other alerts of its group whose acknowledgement may stand for it. */
+    private Stream<Life> group(Life life) {
+        Life leader = alerts.life(life.link().leaderId());
+        String leaderId =
+                life.link().follows() ? life.link().leaderId() : life.alert().id();
+        return Stream.concat(
+                Stream.ofNullable(leader).filter(any -> life.tracking().group().paused()),
+                agenda.dependents(leaderId).stream()
+                        .filter(other -> leaderId.equals(other.link().leaderId())
+                                && other.alert().acknowledged()
+                                && !other.alert().id().equals(life.alert().id())
+                                && covers(other, life)
+                                && routes.includes(other, life)));
+    }
+
+    /** The ids of the alerts that have their acknowledgement from one, and of the alert from which that one has its own. */
+    public Stream<String> sharingAck(Life life) {
+        GroupState.Cover cover = life.tracking().group().cover();
+        return Stream.concat(
+                Stream.ofNullable(cover).map(GroupState.Cover::alertId),
+                coveredBy(life).map(one -> one.alert().id()));
+    }
+
+    /** The alerts that have their acknowledgement directly from one. */
+    public Stream<Life> coveredBy(Life life) {
+        return agenda.dependents(life.alert().id()).stream().filter(one -> {
+            GroupState.Cover cover = one.tracking().group().cover();
+            return cover != null && cover.alertId().equals(life.alert().id());
+        });
+    }
+}

@@ -1,0 +1,186 @@
+package io.tocsin.monitor.likely;
+
+import io.tocsin.model.AffectedTeam;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Incident;
+import io.tocsin.model.Life;
+import io.tocsin.monitor.causes.CauseChain;
+import io.tocsin.monitor.causes.CauseFinder;
+import io.tocsin.monitor.causes.FlappingCauses;
+import io.tocsin.monitor.causes.LikelyLinks;
+import io.tocsin.monitor.registry.AlertRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Finds the alert that may page in place of another one. A guess must never cost a page, so an alert follows only one that is as loud as
+ * it would be itself. It stays apart if its leader, or an alert between the two:
+ *
+ * <ul>
+ *   <li>is silenced, inhibited, less severe, or flaps;
+ *   <li>lacks one of its receivers or steps, or has it later;
+ *   <li>was announced more than five minutes before it began;
+ *   <li>is acknowledged by somebody who was not shown it.
+ * </ul>
+ *
+ * Whichever alert of a chain is announced first leads. So a cause that fires after its site has paged follows that site, and no incident or
+ * escalation ever passes from one alert to another.
+ */
+public final class Leaders {
+    /** All alerts of one fault have fired within this time: they begin within five minutes, and few holds are longer. */
+    private static final Duration SPREAD = Duration.ofMinutes(10);
+
+    private final AlertRegistry alerts;
+    private final LikelyLinks links;
+    private final CauseFinder certain;
+    private final FlappingCauses flapping;
+    private final RouteComparison routes;
+    private final GroupResponses responses;
+    private final GroupAgenda agenda;
+
+    /** For the alerts of one cluster. */
+    public Leaders(
+            AlertRegistry alerts,
+            LikelyLinks links,
+            CauseFinder certain,
+            FlappingCauses flapping,
+            RouteComparison routes,
+            GroupResponses responses,
+            GroupAgenda agenda) {
+        this.alerts = alerts;
+        this.links = links;
+        this.certain = certain;
+        this.flapping = flapping;
+        this.routes = routes;
+        this.responses = responses;
+        this.agenda = agenda;
+    }
+
+    /** The leader for an alert that is about to page; null if it has to do so itself. */
+    Life forFresh(Life life, Instant now) {
+        return candidates(life)
+                .map(path -> mayJoin(life, path, now) ? last(path) : null)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The leader for an alert that follows one already, the present one if possible; null if none stands for it any more. */
+    Life forFollower(Life life, Instant now) {
+        Life present = alerts.life(life.link().leaderId());
+        boolean stays = present != null
+                && goesOnLeading(present, life, now)
+                && (life.link().released() || candidates(life).anyMatch(path -> last(path) == present));
+        return stays
+                ? present
+                : candidates(life)
+                        .filter(path -> life.alert().acknowledged()
+                                ? goesOnLeading(last(path), life, now)
+                                : mayJoin(life, path, now))
+                        .map(Leaders::last)
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /** Whether a leader would go on paging for a follower, as long as the two are linked. */
+    boolean goesOnLeading(Life leader, Life life, Instant now) {
+        return !leader.link().follows()
+                && !isOver(leader, life, now)
+                && (life.alert().acknowledged()
+                        || leader.phase().mayNotify()
+                                && !leader.alert().acknowledged()
+                                && !leader.alert().escalationPaused()
+                                && (!life.tracking().group().paused() || routes.includes(leader, life)));
+    }
+
+    /** Whether a cause or leader, which is null if it has resolved, has been repaired as far as an alert is concerned. */
+    boolean isOver(Life other, Life life, Instant now) {
+        return other == null || isLessSevere(other, life) || flapping.recoveredSince(other, now) != null;
+    }
+
+    /** Whether a leader has all the steps of its follower. A cause that fires later may have more, and then escalates by itself. */
+    boolean pauses(Life leader, Life life) {
+        return routes.includes(leader, life);
+    }
+
+    /** The ways from an alert to one that pages: each begins with an alert that it is linked to, and ends with the leader. */
+    private Stream<List<Life>> candidates(Life life) {
+        Stream<Life> linked = life.link().released()
+                ? agenda.fresh()
+                        .filter(other -> other.link().released()
+                                && other.alert().id().compareTo(life.alert().id()) < 0)
+                : Stream.of(true, false)
+                        .flatMap(causes -> causes ? links.causes(life).stream() : announcedConsequences(life));
+        return linked.map(this::path)
+                .filter(path -> !path.isEmpty()
+                        && path.stream()
+                                .noneMatch(one ->
+                                        one.alert().id().equals(life.alert().id())));
+    }
+
+    private Stream<Life> announcedConsequences(Life cause) {
+        return links.consequences(cause).stream().filter(one -> !agenda.isFresh(one) && routes.includes(cause, one));
+    }
+
+    /** An alert, its certain causes, and the leader of the last of them. Empty if that one waits after a repair, and so has none. */
+    private List<Life> path(Life linked) {
+        List<Life> path = new ArrayList<>(CauseChain.from(linked, alerts::life).members());
+        Life top = last(path);
+        if (top.link().follows()) {
+            Life leader = alerts.life(top.link().leaderId());
+            if (leader == null || top.tracking().group().repair() != null) {
+                return List.of();
+            }
+            path.add(leader);
+        }
+        return path;
+    }
+
+    private boolean mayJoin(Life life, List<Life> path, Instant now) {
+        Life leader = last(path);
+        boolean isLateCause = !life.link().released() && !links.explains(path.get(0), life);
+        return leader.phase().mayNotifyChanges()
+                && !leader.link().follows()
+                && !isOld(leader, life.alert(), now)
+                && path.stream()
+                        .noneMatch(one -> one.alert().state() == AlertState.PENDING
+                                || isLessSevere(one, life)
+                                || one.tracking().history().flaps()
+                                || wasOverBefore(one, life.alert())
+                                || certain.isHiddenForEverybody(one.alert()))
+                && (isLateCause || routes.includes(path.get(0), life) && routes.includes(leader, life))
+                && (path.stream().noneMatch(Leaders::isAnswered)
+                        || path.stream().anyMatch(one -> responses.covers(one, life)));
+    }
+
+    /** Yesterday's page about a disk at 96 % would not wake anybody for today's outage. */
+    private boolean isOld(Life leader, Alert alert, Instant now) {
+        Instant announced = leader.alert().level() == 0 ? leader.alert().levelSince() : leader.severeSince();
+        return !agenda.isFresh(leader)
+                && (announced.plus(Incident.ONE_OUTAGE).isBefore(alert.since())
+                        || announced.plus(SPREAD).isBefore(now));
+    }
+
+    private static boolean isAnswered(Life life) {
+        return life.alert().acknowledged()
+                || life.tracking().affected().stream().anyMatch(AffectedTeam::hasOwnAck);
+    }
+
+    private static boolean wasOverBefore(Life other, Alert alert) {
+        return other.tracking().clearSince() != null
+                && other.tracking().clearSince().isBefore(alert.since());
+    }
+
+    private static boolean isLessSevere(Life other, Life life) {
+        return other.alert().severity().compareTo(life.alert().severity()) < 0;
+    }
+
+    private static Life last(List<Life> path) {
+        return path.get(path.size() - 1);
+    }
+}

@@ -1,0 +1,154 @@
+package io.tocsin.monitor.plan;
+
+import io.tocsin.model.Alert;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.GroupState;
+import io.tocsin.model.Incident;
+import io.tocsin.model.Life;
+import io.tocsin.model.Severity;
+import io.tocsin.model.WayKind;
+import io.tocsin.store.outbox.DeliveryPlan;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Takes the ring out of the notices of an alert that follows another one. Only the receivers that its leader pages are concerned:
+ *
+ * <pre>
+ * the receiver                                         gets
+ * ---------------------------------------------------  -----------------------------------------------------------------
+ * keeps incidents                                      nothing, but the incident of the leader stays open for the alert
+ * is the log, or was told of it with another alert     nothing
+ * is a call                                            nothing
+ * is any other one                                     one message at a low priority, if the alert is critical
+ * </pre>
+ *
+ * An incident, or a person who takes only calls, thus hears nothing of an alert that came late. {@link GroupState#unnamedSince} notes
+ * that, so that they are paged for it after all.
+ */
+public final class FollowerNotices {
+    private final Notices notices;
+    private final Life life;
+    private final Life leader;
+    private final Life cause;
+    private final Set<String> incidentReceivers;
+
+    /**
+     * For one follower in one step, after the notifications of its leader and its cause.
+     *
+     * @param leader null if it has resolved
+     * @param cause its likely cause; null if it has none that is open
+     */
+    public FollowerNotices(Notices notices, Life leader, Life cause, Set<String> incidentReceivers) {
+        this.notices = notices;
+        this.life = notices.life;
+        this.leader = leader;
+        this.cause = cause;
+        this.incidentReceivers = incidentReceivers;
+    }
+
+    /**
+     * Changes the notices, and returns what that changes of the alert.
+     *
+     * @param hasChanged whether the alert has a new revision, for which the history is to say who was not notified
+     */
+    public UnaryOperator<Life> plan(boolean hasChanged) {
+        GroupState state = life.tracking().group();
+        List<Notice> concerned =
+                notices.all().stream().filter(this::isPagedByLeader).toList();
+        boolean shares = life.link().sharesIncident() || mayShare(concerned);
+        boolean unnamed = false;
+        for (Notice notice : concerned) {
+            String receiver = notice.receiver();
+            boolean isIncident = incidentReceivers.contains(receiver);
+            boolean isNews = isNews(notice);
+            if (!DeliveryPlan.callsForAction(notice.news().kind())) {
+                if (isIncident
+                        && shares
+                        && leader != null
+                        && life.alert().acknowledged()
+                        && life.alert().open()
+                        && leader.alert().acknowledged()) {
+                    notices.withhold(receiver, "the incident is acknowledged with its first alert");
+                }
+            } else if (isNews && !isIncident && !isCall(receiver)) {
+                notices.quieten(receiver);
+            } else if (isIncident ? shares : !(isNews && state.overdue() && isOnlyCalled(receiver))) {
+                unnamed |= isNews && (isIncident || isOnlyCalled(receiver));
+                notices.withhold(receiver, hasChanged ? "not sent: it is grouped with an alert that has paged" : null);
+                if (isIncident) {
+                    notices.countAsTold(receiver);
+                }
+            }
+        }
+        Instant since =
+                unnamed && state.unnamedSince() == null && !state.overdue() ? notices.now : state.unnamedSince();
+        return planned -> {
+            Life joined = shares && !life.link().sharesIncident()
+                    ? planned.with(planned.alert()
+                            .in(Incident.of(planned.alert())
+                                    .withId(leader.alert().incidentId())
+                                    .with(planned.link().sharingIncident(true))))
+                    : planned;
+            return joined.with(joined.tracking().group().unnamed(since, state.overdue()));
+        };
+    }
+
+    /** A colleague who passes the alert on wants somebody woken. */
+    private boolean isPagedByLeader(Notice notice) {
+        return notice.skipped() == null
+                && notice.occasion() != Notice.Occasion.REQUEST
+                && (notice.audience() == null || notice.audience().team() == null)
+                && (leader == null
+                        || life.tracking().group().paused()
+                        || leader.tracking().heard().contains(notice.receiver()));
+    }
+
+    /** Whether the alert has no incident yet, and the one of its leader is open at all receivers that it would open one at. */
+    private boolean mayShare(List<Notice> concerned) {
+        List<String> opened = concerned.stream()
+                .filter(one -> DeliveryPlan.callsForAction(one.news().kind()))
+                .map(Notice::receiver)
+                .filter(incidentReceivers::contains)
+                .toList();
+        return !opened.isEmpty()
+                && leader != null
+                && leader.alert().incidentId() != null
+                && leader.tracking().heard().containsAll(opened)
+                && life.tracking().group().paused()
+                && !life.tracking().group().overdue()
+                && life.alert().id().equals(life.alert().incidentId())
+                && life.tracking().heard().stream().noneMatch(incidentReceivers::contains);
+    }
+
+    /** Whether a critical alert is firing of which no message has told a receiver. */
+    private boolean isNews(Notice notice) {
+        String receiver = notice.receiver();
+        Alert alert = life.alert();
+        boolean knows =
+                life.tracking().heard().contains(receiver) && notice.news().kind() != ChangeKind.RAISED;
+        return alert.severity() == Severity.CRITICAL
+                && !alert.acknowledged()
+                && !knows
+                && !receiver.equals("log")
+                && Stream.of(leader, cause)
+                        .noneMatch(other -> other != null
+                                && other.tracking().group().mentions().hasNamed(alert, receiver));
+    }
+
+    private static boolean isCall(String receiver) {
+        return WayKind.of(receiver).equals(Optional.of(WayKind.CALL));
+    }
+
+    private boolean isOnlyCalled(String receiver) {
+        Optional<String> person = notices.recipients.personOf(receiver);
+        return isCall(receiver)
+                && notices.audiences.own().receivers().stream()
+                        .noneMatch(other -> !isCall(other)
+                                && notices.recipients.personOf(other).equals(person));
+    }
+}
