@@ -12,8 +12,8 @@ cases:
     expect:
       alerts:
       - {alert_type: redis_down, not_told: null}
-      - {alert_type: haproxy_backend_down, suppression: {kind: consequence}}
-      - {alert_type: component_unhealthy, suppression: {kind: consequence}}
+      - {alert_type: haproxy_backend_down, not_told: grouped}
+      - {alert_type: component_unhealthy, not_told: grouped}
       delivered: [{receiver: log}, {receiver: slack}, {receiver: pagerduty, alert_type: redis_down}]
   - at: 2m
     send:
@@ -21,7 +21,8 @@ cases:
     - {type: metric, node: n1, name: haproxy_backend_up, value: 1, labels: {backend: shop}, ttl: 1h}
   - at: 4m59s
     expect:
-      delivered: [{receiver: log}, {receiver: slack}, {receiver: pagerduty, alert_type: redis_down}]
+      # the incident stays open for the site
+      delivered: [{receiver: log}, {receiver: slack, alert_type: redis_down, change: resolved}]
   - at: 6m30s
     expect:
       delivered: [{receiver: log}, {receiver: slack}, {receiver: pagerduty, alert_type: component_unhealthy}]
@@ -41,7 +42,7 @@ cases:
   - at: 1m
     send: {type: metric, node: n1, name: redis_up, value: 0, ttl: 1h}
   - at: 3m
-    expect: {delivered: [{receiver: log}, {receiver: ann/sms, alert_type: redis_down}]}
+    expect: {delivered: [{receiver: log}, {receiver: ann/sms, alert_type: redis_down, quiet: true}]}
 - name: a disk that stood at 90 percent explains from when it is full, through a healthy node
   timeline:
   - at: 0s
@@ -63,7 +64,7 @@ cases:
   - at: 23m
     expect:
       delivered: [{receiver: log}, {receiver: slack}, {receiver: pagerduty, alert_type: disk_usage}]
-- name: a disk that was critical already is announced again when work fails
+- name: a disk that was critical long before leaves the page to the database
   timeline:
   - at: 0s
     send: {type: resource_usage, node: db-1, resource_type: disk, usage_percent: 96, labels: {mount: /var}, ttl: 2h}
@@ -81,7 +82,12 @@ cases:
     - {type: metric, node: shop, name: certificate_days_left, value: 60, labels: {depends_on: db-1}, ttl: 1h}
   - at: 43m
     expect:
-      delivered: [{receiver: log}, {receiver: slack}, {receiver: pagerduty, alert_type: disk_usage}]
+      delivered:
+      - {receiver: log, alert_type: postgresql_down}
+      - {receiver: slack, alert_type: postgresql_down, likely_cause: /var is 100 % full}
+      - {receiver: pagerduty, alert_type: postgresql_down}
+      - {receiver: log, node: shop, quiet: true}
+      - {receiver: slack, node: shop, quiet: true}
 - name: a disk that has long been full explains nothing, also after a restart
   timeline:
   - at: 0s
@@ -107,7 +113,7 @@ cases:
     expect:
       alerts:
       - {alert_type: linux_filesystem_read_only, not_told: null}
-      - {alert_type: postgresql_down, suppression: {kind: consequence}}
+      - {alert_type: postgresql_down, not_told: grouped}
       delivered: [{receiver: log}, {receiver: slack}, {receiver: pagerduty, alert_type: linux_filesystem_read_only}]
 - name: a database without free connections explains an application and its probe, but no ping
   timeline:
@@ -124,9 +130,9 @@ cases:
     expect:
       alerts:
       - {alert_type: postgresql_connections, not_told: null}
-      - {alert_type: jvm_http_errors, suppression: {kind: consequence}}
-      - {alert_type: phpfpm_down, suppression: {kind: consequence}}
-      - {alert_type: blackbox_probe_failed, labels: {job: http}, suppression: {kind: consequence}}
+      - {alert_type: jvm_http_errors, not_told: grouped}
+      - {alert_type: phpfpm_down, not_told: grouped}
+      - {alert_type: blackbox_probe_failed, labels: {job: http}, not_told: grouped}
       - {alert_type: blackbox_probe_failed, labels: {job: ping}, not_told: null}
 - name: a second database, a dead proxy and an array are faults of their own
   timeline:
@@ -214,8 +220,8 @@ cases:
     expect:
       alerts:
       - {alert_type: mongodb_no_primary, not_told: null}
-      - {alert_type: mongodb_down, node: m2, suppression: {kind: consequence}}
-      - {alert_type: mongodb_down, node: m3, suppression: {kind: consequence}}
+      - {alert_type: mongodb_down, node: m2, not_told: grouped}
+      - {alert_type: mongodb_down, node: m3, not_told: grouped}
       - {alert_type: mongodb_down, node: m4, not_told: null}
 - name: a shared storage is one page
   series:
@@ -261,7 +267,7 @@ cases:
     expect:
       alerts:
       - {alert_type: postgresql_down, not_told: null}
-      - {alert_type: pgbouncer_waiting, suppression: {kind: consequence}}
+      - {alert_type: pgbouncer_waiting, not_told: grouped}
   - at: 20m
     send: {type: metric, node: db-1, name: pgbouncer_pools_client_maxwait_seconds, value: 60, ttl: 1h}
   - at: 24m
@@ -297,5 +303,5 @@ cases:
     expect:
       alerts:
       - {alert_type: mysql_down, not_told: null}
-      - {alert_type: program_unresponsive, suppression: {kind: consequence}}
+      - {alert_type: program_unresponsive, not_told: grouped}
       - {alert_type: health_check_timeout, suppression: {kind: consequence}}

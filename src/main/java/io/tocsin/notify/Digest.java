@@ -6,12 +6,14 @@ import io.tocsin.model.Change;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.Headline;
+import io.tocsin.model.Incident;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeText;
+import io.tocsin.store.outbox.ChangeFilter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -189,6 +191,14 @@ public record Digest(List<Notification> notifications, Instant at) {
         }
     }
 
+    /** What fails with an alert, or still fails after it, as a press covers that too. The cause of a follower was named already. */
+    private static String group(Notification one, int length) {
+        boolean isNews =
+                ChangeFilter.asks(one) && !Incident.of(one.alert()).effects().isEmpty()
+                        || !one.alert().open();
+        return isNews ? Text.cut(NotificationText.withItsGroup("", one.alert()), length) : "";
+    }
+
     /** The lines about the {@link #NAMED} most important alerts. */
     public List<Line> lines(ZoneId zone) {
         return lines(zone, NAMED, HEADLINE);
@@ -220,7 +230,8 @@ public record Digest(List<Notification> notifications, Instant at) {
                     one,
                     Text.cut(title, change + length)
                             + Differences.of(alert, alike.get(Text.cut(headline, length)))
-                            + summary(alert, headline, length - headline.length()),
+                            + summary(alert, headline, length - headline.length())
+                            + group(one, length),
                     alert.open() ? ", for " + age(alert) : ""));
         }
         return lines;

@@ -159,6 +159,15 @@ public final class NotificationText {
         return isTest(alert) ? plainTitle(alert) : TimeText.in(Headline.of(alert), zone, alert.updatedAt());
     }
 
+    /**
+     * A text about an alert, followed by what belongs to the same fault or still fails, for a place that has only one line: {@code shop:
+     * site is unhealthy. Probably because Redis is down on db-1}.
+     */
+    public static String withItsGroup(String text, Alert alert) {
+        Stream<String> more = alert.open() ? EffectsText.lines(alert).stream() : afterword(alert).stream();
+        return Stream.concat(Stream.of(text), more).collect(Collectors.joining(". "));
+    }
+
     /** The same as short as a {@link #title}, and in the past tense once the alert is over. */
     public static String brief(Alert alert, ZoneId zone) {
         Headline.Parts parts = alert.open() ? Headline.parts(alert) : Headline.pastParts(alert);

@@ -87,7 +87,15 @@ record ListComparison(List<Pair> missing, List<JsonObject> extra) {
     }
 
     static boolean matches(Map<String, Object> expected, JsonObject got) {
-        return expected.entrySet().stream().allMatch(field -> same(field.getValue(), got.getValue(field.getKey())));
+        return expected.entrySet().stream()
+                .allMatch(field -> same(field.getValue(), got.getValue(field.getKey())) || isFormerGuess(field, got));
+    }
+
+    /** The scenarios of 0.2.0 expect a likely consequence to be suppressed, where it now follows another alert of its group. */
+    private static boolean isFormerGuess(Map.Entry<String, Object> field, JsonObject got) {
+        return field.getKey().equals("suppression")
+                && Map.of("kind", "consequence").equals(field.getValue())
+                && ObservedChanges.GROUPED.equals(got.getValue("not_told"));
     }
 
     static boolean same(Object expected, Object got) {

@@ -34,6 +34,9 @@ import java.util.stream.Stream;
 
 /** Collects what the steps of a case changed: since the last expectation, for comparison, and in all, for explanations. */
 final class ObservedChanges {
+    /** The field {@code not_told} of an alert for which another one of its group pages. */
+    static final String GROUPED = "grouped";
+
     private static final Set<ChangeKind> STATE_CHANGES = Set.of(
             ChangeKind.PENDING, ChangeKind.FIRED, ChangeKind.ACKNOWLEDGED, ChangeKind.ACK_EXPIRED, ChangeKind.RESOLVED);
 
@@ -182,11 +185,16 @@ final class ObservedChanges {
 
     /** An alert with the fields that an expectation may name. */
     static JsonObject json(Alert alert) {
+        GroupLink link = GroupLink.of(alert);
+        String grouped = link.follows() ? GROUPED : null;
         return AlertJson.encode(alert)
                 .put("level", alert.level())
+                .put("likely_cause", link.cause())
                 .put(
                         "not_told",
-                        alert.suppression() == null ? null : alert.suppression().text());
+                        alert.suppression() == null
+                                ? grouped
+                                : alert.suppression().text());
     }
 
     /** The alerts that changed since the last expectation, as they are now. */
@@ -217,6 +225,7 @@ final class ObservedChanges {
                 .put("receiver", one.receiver())
                 .put("change", one.change().wire())
                 .put("first", one.first())
+                .put("quiet", one.isQuiet())
                 .put("waits", Text.duration(Duration.between(one.createdAt(), waitsUntil)));
     }
 

@@ -50,7 +50,18 @@ final class TimelineReader {
 
     /** The keys of each response, each with its name in the API, which is allowed too. */
     private static final Map<String, Map<String, String>> RESPONSE_KEYS = Map.of(
-            "ack", Map.of("by", "acknowledged_by", "message", "ack_message", "for", "ack_for", "matchers", "matchers"),
+            "ack",
+                    Map.of(
+                            "by",
+                            "acknowledged_by",
+                            "message",
+                            "ack_message",
+                            "for",
+                            "ack_for",
+                            "matchers",
+                            "matchers",
+                            "via",
+                            "via"),
             "unack", Map.of("by", "requested_by", "message", "message"),
             "escalate", Map.of("by", "requested_by", "to", "to"),
             "resolve", Map.of("by", "resolved_by"));
@@ -315,8 +326,9 @@ final class TimelineReader {
         List<LabelMatcher> matchers =
                 ack.get("matchers") == null ? null : matchers(ack.get("matchers"), "ack.matchers");
         AccountScope scope = matchers == null ? AccountScope.ALL : AccountScope.of(by, List.of(matchers));
+        String via = text(ack, "via", null);
         return id -> {
-            Command.Acknowledge plain = new Command.Acknowledge(id, by, message, null, null);
+            Command.Acknowledge plain = new Command.Acknowledge(id, by, message, null, null, false, via);
             return Command.Limited.to(scope, forever || lasts != null ? plain.lasting(lasts) : plain);
         };
     }
@@ -381,7 +393,7 @@ final class TimelineReader {
     /** The fields that the alert must have: all keys but those of the action itself. */
     private Map<String, Object> match(YamlNode.Mapping command, String name, Map<String, String> ownKeys) {
         Set<String> allowed = new LinkedHashSet<>(List.of("alert_type", "node", "subject"));
-        List.of("by", "message", "for", "to", "matchers").stream()
+        List.of("by", "message", "for", "to", "matchers", "via").stream()
                 .filter(ownKeys::containsKey)
                 .forEach(allowed::add);
         allowed.addAll(ExpectationReader.ALERT_FIELDS);

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.likely;
 
+import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.model.Ack;
 import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
@@ -58,11 +59,17 @@ public final class GroupResponses {
         Set<ShownAlert> shown = new HashSet<>(life.tracking().group().mentions().shown(ack.via(), until));
         if (ack.via() == null) {
             agenda.dependents(life.alert().id()).stream()
-                    .filter(one -> one.tracking().group().mentions().messages().values().stream()
-                            .anyMatch(at -> !at.isBefore(one.severeSince().truncatedTo(ChronoUnit.MICROS))))
+                    .filter(GroupResponses::hadOwnMessage)
                     .forEach(one -> shown.add(ShownAlert.of(one.alert())));
         }
         return new OutageResponse(OutageResponse.idOfAck(ack.by()), until, Set.of(), null, Set.of(), matchers, shown);
+    }
+
+    private static boolean hadOwnMessage(Life follower) {
+        Instant since = follower.severeSince().truncatedTo(ChronoUnit.MICROS);
+        return follower.tracking().group().mentions().messages().entrySet().stream()
+                .anyMatch(one ->
+                        !one.getKey().equals(RowRouting.LOG) && !one.getValue().isBefore(since));
     }
 
     /** Whether the author of one alert's acknowledgement was shown another alert, and may respond for it. */

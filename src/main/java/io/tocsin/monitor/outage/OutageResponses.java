@@ -11,6 +11,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Silence;
 import io.tocsin.monitor.coverage.ResponseCoverage;
+import io.tocsin.silence.MatcherSet;
 import io.tocsin.silence.SilenceIndex;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -204,14 +206,22 @@ public final class OutageResponses {
     }
 
     /**
-     * Whether a server of an outage has become news for somebody who has responded, as when it has answered and now dies. An
-     * acknowledgement ends by itself if that makes the whole outage more severe.
+     * Whether a server of an outage has become news for somebody who has responded, as when it has answered and now dies. If that
+     * makes the whole outage more severe, an acknowledgement ends by itself, and so does a silence of its former severity.
      */
     boolean isOutgrown(TrackedOutage outage, Life life, Loss loss, NodeLosses losses, Instant now) {
-        boolean raises = life != null
-                && life.phase().mayNotify()
-                && losses.severity(loss).compareTo(life.alert().severity()) > 0;
-        return !raises && !cover(outage, life, loss, losses, now);
+        Severity severity = losses.severity(loss);
+        boolean pagesAgain = life != null
+                && severity.compareTo(life.alert().severity()) > 0
+                && (life.phase().mayNotify()
+                        || !life.alert().suppression().isByAlert() && !isSilencedAt(severity, life.alert(), now));
+        return !pagesAgain && !cover(outage, life, loss, losses, now);
+    }
+
+    private boolean isSilencedAt(Severity severity, Alert outage, Instant now) {
+        UnaryOperator<String> labels =
+                name -> name.equals("severity") ? severity.wire() : MatcherSet.label(outage, name);
+        return silences.get().find(List.of(labels), now) != null;
     }
 
     /** Judges anew the servers that have joined since an instant, and returns those that a response does not cover. */

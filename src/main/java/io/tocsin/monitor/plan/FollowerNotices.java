@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * the receiver                                         gets
  * ---------------------------------------------------  -----------------------------------------------------------------
  * keeps incidents                                      nothing, but the incident of the leader stays open for the alert
- * is the log, or was told of it with another alert     nothing
+ * was told of it with another alert                    nothing
  * is a call                                            nothing
  * is any other one                                     one message at a low priority, if the alert is critical
  * </pre>
@@ -65,7 +65,7 @@ public final class FollowerNotices {
         for (Notice notice : concerned) {
             String receiver = notice.receiver();
             boolean isIncident = incidentReceivers.contains(receiver);
-            boolean isNews = isNews(notice);
+            boolean isNews = hasChanged && leader != null && isNews(notice);
             if (!DeliveryPlan.callsForAction(notice.news().kind())) {
                 if (isIncident
                         && shares
@@ -134,7 +134,6 @@ public final class FollowerNotices {
         return alert.severity() == Severity.CRITICAL
                 && !alert.acknowledged()
                 && !knows
-                && !receiver.equals("log")
                 && Stream.of(leader, cause)
                         .noneMatch(other -> other != null
                                 && other.tracking().group().mentions().hasNamed(alert, receiver));

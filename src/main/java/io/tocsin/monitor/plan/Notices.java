@@ -149,7 +149,6 @@ public final class Notices {
                     return keepsIncidents.test(one.receiver()) ? opens : !isUpdate || !isPhone.test(one.receiver());
                 })
                 .map(Notice::receiver)
-                .filter(one -> !one.equals("log"))
                 .toList();
     }
 

@@ -136,8 +136,8 @@ final class LogReceiver implements Receiver {
             Alert alert = notification.alert();
             String text = switch (notification.change()) {
                 case ACKNOWLEDGED -> acknowledged(alert);
-                case RESOLVED -> resolved(alert);
-                case FIRED -> message(alert) + changesBefore(notification);
+                case RESOLVED -> NotificationText.withItsGroup(resolved(alert), alert);
+                case FIRED -> NotificationText.withItsGroup(message(alert), alert) + changesBefore(notification);
                 case ESCALATED -> "escalated" + aside(notification) + ": " + message(alert);
                 default -> message(alert) + aside(notification);
             };

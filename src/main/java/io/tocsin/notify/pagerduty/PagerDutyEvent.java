@@ -102,7 +102,9 @@ final class PagerDutyEvent {
     private static JsonObject payload(Alert alert, ZoneId zone) {
         Object component = alert.symptom().context().get("component");
         return new JsonObject()
-                .put("summary", Text.cut(NotificationText.headline(alert, zone), SUMMARY))
+                .put(
+                        "summary",
+                        Text.cut(NotificationText.withItsGroup(NotificationText.headline(alert, zone), alert), SUMMARY))
                 .put("source", named(alert.node() == null ? alert.cluster() : alert.node()))
                 .put("severity", alert.severity().wire())
                 .put("timestamp", alert.updatedAt().toString())

@@ -2,6 +2,7 @@ package io.tocsin.notify.phone;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertNames;
+import io.tocsin.model.EffectsText;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.phone.PhoneMessage.Named;
 import io.vertx.core.Future;
@@ -11,6 +12,7 @@ import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** What a call says. */
 final class CallText {
@@ -81,9 +83,14 @@ final class CallText {
         String spoken = Speech.of(headline);
         String severity = alert.severity().wire();
         int consequences = AlertNames.consequencesToMention(alert);
+        // a key covers what the call has named
+        List<String> group = EffectsText.lines(alert);
+        String counted = consequences == 0 ? "." : ", the cause of " + Summary.alerts(consequences) + ".";
         return Character.toUpperCase(severity.charAt(0)) + severity.substring(1) + ": "
                 + (spoken.isEmpty() ? Speech.of(alert.alertType()) : spoken)
-                + (consequences == 0 ? "." : ", the cause of " + Summary.alerts(consequences) + ".");
+                + (group.isEmpty()
+                        ? counted
+                        : group.stream().map(Speech::of).collect(Collectors.joining(". ", ". ", ".")));
     }
 
     /** Without what a voice would spell out or stumble over, such as emoji and underscores. */

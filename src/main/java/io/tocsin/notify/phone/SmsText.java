@@ -43,9 +43,8 @@ record SmsText(ZoneId zone, MessageLinks links, boolean takesReplies) {
                 : NotificationText.upperCase(alert.severity()) + " " + NotificationText.oneLine(one, zone);
         List<String> effects = EffectsText.lines(alert);
         String counted = consequences == 0 ? "" : ", the cause of " + Summary.alerts(consequences);
-        String text = SENDER
-                + title
-                + (effects.isEmpty() ? counted + whyThisPerson(one) : whyThisPerson(one) + ". " + effects.get(0));
+        String text = NotificationText.withItsGroup(
+                SENDER + title + (effects.isEmpty() ? counted : "") + whyThisPerson(one), alert);
         String ending = ending("Reply ACK", links.answer(one));
         // the changes are left out if they would cut anything off
         return NotificationText.changesBefore(one, zone)
@@ -86,7 +85,12 @@ record SmsText(ZoneId zone, MessageLinks links, boolean takesReplies) {
         // a person who knows the alert has read its reason already
         String first = one.first() ? NotificationText.oneLine(one, zone) : NotificationText.title(one, zone);
         return SmsCoding.fit(
-                SENDER + (notices.size() == 1 ? first : String.join("; ", all.counts()) + ". " + first), "");
+                SENDER
+                        + (notices.size() == 1 ? first : String.join("; ", all.counts()) + ". " + first)
+                        + NotificationText.afterword(one.alert())
+                                .map(text -> ". " + text)
+                                .orElse(""),
+                "");
     }
 
     private String ending(String reply, Optional<String> link) {

@@ -15,6 +15,7 @@ import io.tocsin.notify.Digest;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.NotificationText;
+import io.tocsin.store.outbox.ChangeFilter;
 import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -263,6 +264,10 @@ public final class MessageFields {
         message.put("lines", rows(lines));
         message.put("count", all.size());
         message.put("several", all.size() > 1);
+        message.put(
+                "quiet",
+                all.stream().anyMatch(Notification::isQuiet)
+                        && all.stream().allMatch(one -> one.isQuiet() || !ChangeFilter.asks(one)));
         message.put("receiver", first.receiver());
         message.put("page", page());
         Map<String, String> own = new HashMap<>();

@@ -87,6 +87,7 @@ final class EmergencyPriority {
 
     private static boolean callsForAction(Notification one) {
         return one.alert().state() == AlertState.FIRING
+                && !one.isQuiet()
                 && one.change() != ChangeKind.ACKNOWLEDGED
                 && one.change() != ChangeKind.RESOLVED;
     }

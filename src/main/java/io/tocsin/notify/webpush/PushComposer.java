@@ -124,7 +124,7 @@ final class PushComposer {
             // as the first message it reports what happened during a silence or a maintenance
             return one.first() ? Show.QUIET : Show.OVER;
         }
-        if (one.alert().acknowledged() || one.change() == ChangeKind.FELL && !one.first()) {
+        if (one.alert().acknowledged() || one.isQuiet() || one.change() == ChangeKind.FELL && !one.first()) {
             return Show.QUIET;
         }
         return one.alert().severity() == Severity.CRITICAL ? Show.URGENT : Show.RING;

@@ -10,7 +10,7 @@ body: |
   {
     "title": "{{emoji}} {{title}}",
     "message": "{{text}}{{#link}}\nOpen in Tocsin: {{link}}{{/link}}{{#answer_link}}\n{{answer_label}}: {{answer_link}}{{/answer_link}}{{#runbook_link}}\nRunbook: {{runbook_link}}{{/runbook_link}}",
-    "priority": {{#acknowledged_by}}2{{/acknowledged_by}}{{^acknowledged_by}}{{#critical}}8{{/critical}}{{#warning}}5{{/warning}}{{#info}}2{{/info}}{{#resolved}}2{{/resolved}}{{/acknowledged_by}},
+    "priority": {{#acknowledged_by}}2{{/acknowledged_by}}{{^acknowledged_by}}{{#quiet}}2{{/quiet}}{{^quiet}}{{#critical}}8{{/critical}}{{#warning}}5{{/warning}}{{#info}}2{{/info}}{{#resolved}}2{{/resolved}}{{/quiet}}{{/acknowledged_by}},
     "extras": {
       {{#link}}"client::notification": {"click": {"url": "{{#answer_link}}{{answer_link}}{{/answer_link}}{{^answer_link}}{{link}}{{/answer_link}}"}},{{/link}}
       "client::display": {"contentType": "text/plain"}

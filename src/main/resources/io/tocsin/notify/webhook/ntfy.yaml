@@ -4,7 +4,7 @@ format: plain
 push: true
 headers:
   Title: "{{title}}"
-  Priority: "{{#critical}}{{^acknowledged_by}}5{{/acknowledged_by}}{{/critical}}{{#warning}}{{^acknowledged_by}}4{{/acknowledged_by}}{{/warning}}"
+  Priority: "{{#quiet}}2{{/quiet}}{{^quiet}}{{#critical}}{{^acknowledged_by}}5{{/acknowledged_by}}{{/critical}}{{#warning}}{{^acknowledged_by}}4{{/acknowledged_by}}{{/warning}}{{/quiet}}"
   Tags: "{{^acknowledged_by}}{{#critical}}rotating_light{{/critical}}{{#warning}}warning{{/warning}}{{#info}}information_source{{/info}}{{/acknowledged_by}}{{#acknowledged_by}}{{^resolved}}eyes{{/resolved}}{{/acknowledged_by}}{{#resolved}}white_check_mark{{/resolved}}"
   # the page of an answer needs no log-in
   Click: "{{#answer_link}}{{answer_link}}{{/answer_link}}{{^answer_link}}{{link}}{{/answer_link}}"
