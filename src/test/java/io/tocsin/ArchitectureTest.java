@@ -229,7 +229,7 @@ class ArchitectureTest {
             evaluate.exceptions | model                               |                                         | which exceptions apply depends on names and labels alone
             evaluate.routes  | model oncall silence                   |                                         | which rows fit an alert at a time is a pure function
             monitor.alert    | model                                  |                                         | the lifecycle is a pure function
-            monitor.outage   | model evaluate.. silence monitor.alert monitor.registry |                                         | outages are found from alerts, which only rules and lifecycle change
+            monitor.outage   | model evaluate.. silence monitor.alert monitor.registry monitor.coverage |                        | outages are found from alerts, which only rules and lifecycle change
             monitor.plan     | model oncall store.outbox              |                                         | who is told of a change is decided without SQL, threads and clock
             monitor.simulate | model bus evaluate.. oncall silence monitor monitor.registry monitor.teams monitor.notifications store store.outbox | io.vertx.core.json           | runs monitors off line: no clock, no bus, no disk
             collect..        | model bus platform.. serve connect membership store store.kept | io.vertx.. io.micrometer.. io.netty.. com.. oshi.. javax.. | a source knows neither rules nor receivers
@@ -559,7 +559,10 @@ class ArchitectureTest {
         String neighbours = "a part of the monitor names each part that it uses, so that it can fetch no other";
         Map<String, String> reasons = Map.ofEntries(
                 Map.entry("MonitorParts", "builds the parts of a monitor from all that it starts with"),
+                Map.entry("AlertDeadlines", neighbours),
+                Map.entry("AlertEscalator", neighbours),
                 Map.entry("AlertNotifications", neighbours),
+                Map.entry("NotificationPipeline", neighbours),
                 Map.entry("AlertRegistry", neighbours),
                 Map.entry("AlertResponses", neighbours),
                 Map.entry("ReadingIntake", neighbours),
@@ -593,6 +596,7 @@ class ArchitectureTest {
                 Map.entry("Announcement", "the keys of the JSON that members of all releases exchange"),
                 Map.entry("Command$Acknowledge", "the keys of the JSON in which a member passes it to the owner"),
                 Map.entry("NotifiedAlert", "the keys of the JSON with which an owner answers a query"),
+                Map.entry("Responder", "who responds, in which way and to which message, each read by name"),
                 Map.entry("ReceiverAnswer", "what a service says of an answer, each read by name"),
                 Map.entry("WhyNotRequest", "a copy of what a monitor knows, for another thread"),
                 Map.entry("LaneVerticle$Services", "is the part that keeps the constructors of a lane short"),

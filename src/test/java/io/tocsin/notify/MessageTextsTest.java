@@ -11,9 +11,11 @@ import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.GroupLink;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.model.Reason;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
@@ -180,6 +182,30 @@ class MessageTextsTest {
                 new Digest(List.of(cases().get("fired"), cases().get("with a value"), cases().get("of a job")), AT);
         titles.append(digest.title(ZoneOffset.UTC)).append('\n');
         assertThat(titles.toString()).isEqualTo(file("titles"));
+    }
+
+    private static Notification likelyConsequence() {
+        Alert shop = GroupLink.NONE
+                .withCause("a1", "Redis is down on db-1")
+                .on(alert("component_unhealthy", "shop/site", "shop", "site is unhealthy")
+                        .alert());
+        return of(shop, ChangeKind.FIRED, shop.message());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mail", "slack", "pagerduty", "ntfy", "teams", "telegram", "discord", "other"})
+    void likelyCauseIsNamedAsAGuess(String receiver, Vertx vertx) throws Exception {
+        assertThat(configured(receiver, "", vertx).preview(likelyConsequence()))
+                .contains("Probably because Redis is down on db-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ntfy, Priority: 5, Priority: 2", "gotify, '\"priority\": 8', '\"priority\": 2'"})
+    void alertForWhichAnotherHasRungHasALowPriority(String receiver, String high, String low, Vertx vertx) {
+        Receiver made = TestReceivers.of(settings(receiver), ReceiverServices.of(new Connector(vertx), () -> AT));
+        assertThat(made.preview(likelyConsequence())).contains(high);
+        assertThat(made.preview(likelyConsequence().because(Reason.CONSEQUENCES)))
+                .contains(low);
     }
 
     @ParameterizedTest

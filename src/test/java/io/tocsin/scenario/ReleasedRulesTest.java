@@ -40,7 +40,11 @@ class ReleasedRulesTest {
             "a869089e",
             FLAPPING,
             "bcbc7798",
-            FLAPPING);
+            FLAPPING,
+            "0.2.0",
+            List.of(
+                    "cause/likely.scenario.yaml: Redis, the proxy and the site are one page, and what outlasts the repair is another",
+                    "cause/likely.scenario.yaml: a disk that was critical already is announced again when work fails"));
 
     @Test
     @Slow

@@ -7,6 +7,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.monitor.registry.StepBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -33,9 +34,16 @@ public final class PageGuard implements AlertFollower {
     private final Set<String> held = new HashSet<>();
 
     /** Since when some of them have had no justification. */
-    private final Map<String, Instant> unjustified = new HashMap<>();
+    private final Map<String, Look> unjustified = new HashMap<>();
 
     private Instant nextLook;
+
+    /** Messages are planned when a step ends, so within one step an alert may only seem to have none. */
+    private record Look(Instant at, StepBuilder step) {
+        boolean isLongBefore(Look later) {
+            return step != later.step && !at.plus(PATIENCE).isAfter(later.at);
+        }
+    }
 
     /** With the restored alerts. */
     public PageGuard(AlertRegistry alerts, Justifications justifications) {
@@ -90,6 +98,7 @@ public final class PageGuard implements AlertFollower {
             return List.of();
         }
         nextLook = now.plus(EVERY);
+        Look look = new Look(now, alerts.step());
         Map<String, Life> due = new TreeMap<>();
         for (String id : List.copyOf(held)) {
             Life life = alerts.life(id);
@@ -98,10 +107,7 @@ public final class PageGuard implements AlertFollower {
                 unjustified.remove(id);
             } else if (justifications.hasOne(life, now)) {
                 unjustified.remove(id);
-            } else if (!unjustified
-                    .computeIfAbsent(id, any -> now)
-                    .plus(PATIENCE)
-                    .isAfter(now)) {
+            } else if (unjustified.computeIfAbsent(id, any -> look).isLongBefore(look)) {
                 due.put(id, life);
             }
         }

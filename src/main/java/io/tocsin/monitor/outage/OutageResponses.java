@@ -76,8 +76,8 @@ public final class OutageResponses {
             Instant now) {
         List<OutageResponse> others = new ArrayList<>(outage.responses);
         others.removeIf(one -> one.id().equals(OutageResponse.idOfAck(by)));
-        others.add(given(
-                OutageResponse.idOfAck(by), matchers, outage, life, losses, asOf.isBefore(now) ? asOf : null, now));
+        Instant late = asOf.isBefore(now) ? asOf : null;
+        others.add(given(OutageResponse.idOfAck(by), matchers, outage, life, held(life, late), losses, late, now));
         outage.responses = List.copyOf(others);
     }
 
@@ -88,14 +88,17 @@ public final class OutageResponses {
      */
     void follow(TrackedOutage outage, Life life, NodeLosses losses, Instant now) {
         Map<String, List<List<LabelMatcher>>> standing = new TreeMap<>();
+        Map<String, Instant> silencedAt = new HashMap<>();
         acksOf(life).forEach(ack -> standing.put(OutageResponse.idOfAck(ack.by()), List.of()));
-        silencesOf(outage, life, now)
-                .forEach(one -> standing.put(
-                        OutageResponse.idOfSilence(one.id()),
-                        one.accountMatchers().isEmpty() ? List.of() : List.of(one.accountMatchers())));
+        silencesOf(outage, life, now).forEach(one -> {
+            String id = OutageResponse.idOfSilence(one.id());
+            standing.put(id, one.accountMatchers().isEmpty() ? List.of() : List.of(one.accountMatchers()));
+            silencedAt.put(id, one.updatedAt());
+        });
         List<OutageResponse> responses = new ArrayList<>(outage.responses);
         responses.removeIf(one -> standing.remove(one.id()) == null);
-        standing.forEach((id, matchers) -> responses.add(given(id, matchers, outage, life, losses, null, now)));
+        standing.forEach((id, matchers) ->
+                responses.add(given(id, matchers, outage, life, held(life, silencedAt.get(id)), losses, null, now)));
         outage.responses = List.copyOf(responses);
     }
 
@@ -132,8 +135,14 @@ public final class OutageResponses {
                 .stream();
     }
 
+    /** What the alert of an outage, which may be null, holds back of all that had begun by an instant; null for now. */
+    private List<Alert> held(Life life, Instant by) {
+        return life == null ? List.of() : heldBelow.apply(life.alert().id(), by);
+    }
+
     /**
      * @param life the open alert of the outage; null if it has none
+     * @param held what that held back when the response was given
      * @param asOf null for now
      */
     private OutageResponse given(
@@ -141,6 +150,7 @@ public final class OutageResponses {
             List<List<LabelMatcher>> matchers,
             TrackedOutage outage,
             Life life,
+            List<Alert> held,
             NodeLosses losses,
             Instant asOf,
             Instant now) {
@@ -159,12 +169,12 @@ public final class OutageResponses {
                 .collect(Collectors.toSet());
         Instant wave = asOf != null && outage.began.isAfter(asOf) ? null : outage.wave();
         return new OutageResponse(
-                id, asOf, nodes, wave, routings, matchers, shown(nodes, outage, life, losses, asOf, now));
+                id, asOf, nodes, wave, routings, matchers, shown(nodes, outage, life, held, losses, now));
     }
 
     /** Its servers at the severity of the whole outage, as its messages give no other, and whatever else it holds back. */
     private Set<ShownAlert> shown(
-            Set<String> nodes, TrackedOutage outage, Life life, NodeLosses losses, Instant asOf, Instant now) {
+            Set<String> nodes, TrackedOutage outage, Life life, List<Alert> held, NodeLosses losses, Instant now) {
         Severity severity = life == null
                 ? Objects.requireNonNullElse(outage.severity, Severity.CRITICAL)
                 : life.alert().severity();
@@ -174,12 +184,10 @@ public final class OutageResponses {
             String type = outage.answering ? ResponseCoverage.SILENT : ResponseCoverage.DEAD;
             shown.add(loss == null ? ResponseCoverage.server(type, node, severity) : losses.shownAs(loss, severity));
         }
-        for (Alert held :
-                life == null ? List.<Alert>of() : heldBelow.apply(life.alert().id(), asOf)) {
-            if (!NodeLosses.isLoss(held.alertType()) || !outage.servers.contains(held.node())) {
-                shown.add(ShownAlert.of(held));
-            }
-        }
+        held.stream()
+                .filter(one -> !NodeLosses.isLoss(one.alertType()) || !outage.servers.contains(one.node()))
+                .map(ShownAlert::of)
+                .forEach(shown::add);
         return shown;
     }
 

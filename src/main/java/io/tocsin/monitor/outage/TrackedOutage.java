@@ -113,6 +113,8 @@ final class TrackedOutage {
         TrackedOutage outage = new TrackedOutage(alert.key());
         outage.began = Outage.beganOf(alert);
         outage.severity = AppliedExceptions.ruleSeverity(alert);
+        // a response covers what the message has said, and a death is news after any other wording
+        outage.answering = !alert.message().contains(" went down ");
         outage.servers.addAll(alert.namedNodes());
         outage.servers.addAll(Outage.returnedOf(alert));
         outage.storedClusterSize =

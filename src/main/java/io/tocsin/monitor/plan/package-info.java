@@ -11,7 +11,7 @@
  *       {@link StandIns} for people who cannot be reached or go off duty.
  *   <li>{@link Addressing} alone applies people's delays, quiet hours and intervals, and builds the notifications.
  *   <li>{@link MessageGroups} plans the messages of a group of alerts, and {@link SharedIncidents} the incident that
- *       they share.
+ *       they share. {@link FollowerNotices} plans what an alert sends while another of its likely fault leads.
  *   <li>{@link IncidentTable} keeps one incident for a cause and its consequences.
  *   <li>{@link PagingUpdate} notes with the alert on which people it counts.
  *   <li>{@link Rerouting} handles open alerts when receivers are added or removed, and {@link UnannouncedEnds} alerts that were

@@ -7,7 +7,7 @@
  *       keeps it from ending.
  *   <li>{@link AlertAssessor} opens, changes and resolves alerts by their findings, and {@link AlertLabels} gives them the labels of
  *       their nodes.
- *   <li>{@link AlertSuppressor} holds alerts back and releases them.
+ *   <li>{@link AlertSuppressor} holds alerts back and releases them, and {@link GuardReleases} releases what the guard has found.
  *   <li>{@link AlertEscalator} takes an alert's own route to its next level.
  *   <li>{@link AlertDeadlines} carries out what falls due.
  *   <li>{@link FormerSubjects} continues a restored alert whose series has another subject now.

@@ -608,4 +608,40 @@ class OutageResponsesTest {
         comeBack(servers(1, 1), 400);
         assertThat(everything()).contains("cem-phone escalated");
     }
+
+    @Slow
+    @Test
+    void threeHundredStayOnePageAfterAnAcknowledgementHasExpiredAndAtTheirEnd() throws Exception {
+        open(NO_ROWS, 1000, SCRAPED, any -> "");
+        Alert outage = die(servers(1, 300));
+        site.execute(new Command.Acknowledge(outage.id(), "ann", null, Duration.ofMinutes(1), null));
+        site.run(420);
+        comeBack(servers(1, 300), 150);
+
+        assertThat(site.incidents("pagerduty")).hasSize(1);
+        assertThat(site.allDeliveries())
+                .extracting(one -> one.notification().alert().alertType())
+                .containsOnly("nodes_down");
+        assertThat(site.messages("slack")).containsOnlyOnce("resolved nodes_down");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void responseToARackCoversNoServerOfAnotherTeamThatDiesAfterIt(boolean silenced, boolean restart) throws Exception {
+        open(TEAMS, 60, SCRAPED, number -> (number == 4 ? "team=db" : "team=web") + " rack=r" + (number <= 4 ? 1 : 2));
+        Alert rack = die(servers(1, 3));
+        assertThat(rack.alertType()).isEqualTo("nodes_unreachable");
+        if (silenced) {
+            silence(rack);
+        } else {
+            site.acknowledge(rack);
+        }
+        forgetMessages(restart);
+        site.kill(servers(4, 4));
+        site.run(750);
+        assertThat(everything())
+                .contains("ann-phone fired", "ann-phone escalated")
+                .doesNotContain("bob-phone fired");
+        assertThat(site.problems()).extracting(Alert::alertType).doesNotContain("page_held_back");
+    }
 }
