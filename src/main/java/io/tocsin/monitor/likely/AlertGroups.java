@@ -2,6 +2,7 @@ package io.tocsin.monitor.likely;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Cause;
 import io.tocsin.model.EffectsText;
 import io.tocsin.model.GroupLink;
@@ -21,9 +22,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Has alerts join and leave their groups once the rules have settled, and gives each its likely cause.
@@ -49,6 +52,9 @@ public final class AlertGroups {
     private final GroupResponses responses;
     private final RepairWait repairs;
     private final Predicate<String> keepsIncidents;
+
+    /** By the id of an incident whose first alert is over, the follower that has opened it again. After a restart the next one does. */
+    private final Map<String, String> reopenedBy = BoundedMap.lastUsed(1000);
 
     /**
      * For the alerts of one cluster.
@@ -224,7 +230,7 @@ public final class AlertGroups {
     }
 
     /**
-     * An alert without its leader. It keeps the incident that it shares only if nothing else would close that, or nothing opens another.
+     * An alert without its leader. It keeps the incident that it shares unless the leader, or a follower that has paged before it, stands for that.
      *
      * @param pages whether it is about to be announced
      */
@@ -233,10 +239,15 @@ public final class AlertGroups {
         if (!link.follows()) {
             return life;
         }
-        boolean staysOpen = alerts.life(link.leaderId()) != null && isInIncident(alerts.life(link.leaderId()), life)
-                || pages && agenda.dependents(link.leaderId()).stream().anyMatch(other -> isInIncident(other, life));
-        boolean isUnanswered = !life.alert().acknowledged();
-        Life apart = link.sharesIncident() && staysOpen && isUnanswered ? withOwnIncident(life) : life;
+        String incident = life.alert().incidentId();
+        boolean isTaken = Stream.of(link.leaderId(), pages ? reopenedBy.get(incident) : null)
+                .map(alerts::life)
+                .anyMatch(other -> other != null && isInIncident(other, life));
+        boolean mayLeave = link.sharesIncident() && !life.alert().acknowledged();
+        if (mayLeave && pages && !isTaken) {
+            reopenedBy.put(incident, life.alert().id());
+        }
+        Life apart = mayLeave && isTaken ? withOwnIncident(life) : life;
         return apart.with(apart.link().following(null))
                 .with(apart.tracking()
                         .group()

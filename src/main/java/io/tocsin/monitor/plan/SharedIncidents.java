@@ -144,9 +144,11 @@ public final class SharedIncidents {
                 .toList();
         Duration within =
                 routes.stream().map(Route::grouping).min(Duration::compareTo).orElse(null);
+        // one that opens the incident of its former leader again begins a group too
+        boolean isKnown = life.tracking().heard().stream().anyMatch(incidentReceivers::contains);
         if (within == null
                 || !life.phase().mayNotifyChanges()
-                || life.tracking().heard().stream().anyMatch(incidentReceivers::contains)) {
+                || isKnown && !life.link().sharesIncident()) {
             return life;
         }
         // at a receiver of its own, the incident can be acknowledged while it goes on elsewhere
@@ -156,6 +158,7 @@ public final class SharedIncidents {
         Latest last = latest.get(key);
         Members group = last == null ? null : members.get(last.incident);
         if (group != null
+                && !isKnown
                 && !last.last.plus(within).isBefore(now)
                 && last.severity.compareTo(alert.severity()) >= 0
                 && alert.id().equals(alert.incidentId())
