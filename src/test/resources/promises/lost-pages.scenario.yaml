@@ -391,3 +391,21 @@ cases:
   - at: 18m5s
     send: {type: component_health, node: shop, component: site, status: unhealthy, details: {check: site}, ttl: 1m}
     expect: {delivered: [{receiver: log}, {receiver: slack}, {receiver: pagerduty, node: shop}]}
+- name: a cause that fires after its site keeps the steps that the site lacks
+  timeline:
+  - at: 0s
+    send: {type: metric, node: shop, name: certificate_days_left, value: 60, labels: {depends_on: db-1}, ttl: 1h}
+    routes: |
+      labels,receivers,escalate
+      team=shop,slack,never
+      team=cache,slack,slack after 5m
+  - at: 1m
+    every: {from: 0s, until: 1m, step: 15s, send: {type: component_health, node: shop, component: site, status: unhealthy, details: {check: site}, labels: {team: shop}, ttl: 1m}}
+    send: {type: metric, node: db-1, name: redis_up, value: 0, labels: {team: cache}, ttl: 1h}
+    expect: {delivered: [{receiver: log}, {receiver: slack, node: shop}]}
+  - at: 6m
+    every: {from: 1m15s, until: 6m, step: 15s, send: {type: component_health, node: shop, component: site, status: unhealthy, details: {check: site}, labels: {team: shop}, ttl: 1m}}
+    expect: {delivered: [{receiver: log}, {receiver: slack, alert_type: redis_down, quiet: true}]}
+  - at: 7m
+    every: {from: 6m15s, until: 7m, step: 15s, send: {type: component_health, node: shop, component: site, status: unhealthy, details: {check: site}, labels: {team: shop}, ttl: 1m}}
+    expect: {delivered: [{receiver: log}, {receiver: slack, alert_type: redis_down, change: escalated}]}

@@ -98,10 +98,12 @@ public final class FollowerNotices {
         };
     }
 
-    /** A colleague who passes the alert on wants somebody woken. */
+    /** A colleague who passes the alert on wants somebody woken, and so do the steps of a late cause that its leader lacks. */
     private boolean isPagedByLeader(Notice notice) {
         return notice.skipped() == null
                 && notice.occasion() != Notice.Occasion.REQUEST
+                && (notice.news().kind() != ChangeKind.ESCALATED
+                        || life.tracking().group().paused())
                 && (notice.audience() == null || notice.audience().team() == null)
                 && (leader == null
                         || life.tracking().group().paused()
