@@ -409,3 +409,35 @@ cases:
   - at: 7m
     every: {from: 6m15s, until: 7m, step: 15s, send: {type: component_health, node: shop, component: site, status: unhealthy, details: {check: site}, labels: {team: shop}, ttl: 1m}}
     expect: {delivered: [{receiver: log}, {receiver: slack, alert_type: redis_down, change: escalated}]}
+- name: a second site that was acknowledged with the first one pages if it outlasts their cause
+  timeline:
+  - at: 0s
+    send:
+    - {type: metric, node: shop, name: certificate_days_left, value: 60, labels: {depends_on: db-1}, ttl: 1h}
+    - {type: metric, node: blog, name: certificate_days_left, value: 60, labels: {depends_on: db-1}, ttl: 1h}
+  - at: 1m
+    every: {from: 0s, until: 1m, step: 15s, send: {type: component_health, node: shop, component: site, status: unhealthy, details: {check: site}, ttl: 1m}}
+    send: {type: metric, node: db-1, name: redis_up, value: 0, ttl: 1h}
+  - at: 4m
+    every:
+      from: 1m15s
+      until: 4m
+      step: 15s
+      send:
+      - {type: component_health, node: shop, component: site, status: unhealthy, details: {check: site}, ttl: 1m}
+      - {type: component_health, node: blog, component: site, status: unhealthy, details: {check: site}, ttl: 1m}
+    ack: {node: shop, by: ann}
+    expect:
+      alerts: [{alert_type: redis_down, state: acknowledged}, {node: shop, state: acknowledged}, {node: blog, state: acknowledged}]
+  - at: 4m5s
+    send: {type: metric, node: db-1, name: redis_up, value: 1, ttl: 1h}
+  - at: 6m
+    every:
+      from: 4m15s
+      until: 6m
+      step: 15s
+      send:
+      - {type: component_health, node: shop, component: site, status: unhealthy, details: {check: site}, ttl: 1m}
+      - {type: component_health, node: blog, component: site, status: unhealthy, details: {check: site}, ttl: 1m}
+    expect:
+      alerts: [{alert_type: redis_down, state: resolved}, {node: blog, state: firing, not_told: null}]

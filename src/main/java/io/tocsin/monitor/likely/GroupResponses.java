@@ -103,11 +103,25 @@ public final class GroupResponses {
         OutageResponse response = answered.tracking().group().response();
         // the same person has had the messages about this alert too
         OutageResponse own = given(after, response.matchers(), response.asOf());
-        GroupState.Cover cover =
-                new GroupState.Cover(answered.alert().id(), cause != null && !links.explains(life, cause));
+        GroupState.Cover cover = coverOf(life, answered, cause != null);
         alerts.replaceAndStore(
                 after.with(after.tracking().group().answered(own, cover).waitingAfter(links.waitAfterCause(after))));
         return true;
+    }
+
+    /** Only a cause of the answered alert, and what the guard has released with it, keep its acknowledgement when their fault is repaired. */
+    private GroupState.Cover coverOf(Life life, Life answered, boolean isItsCause) {
+        if (links.explains(life, answered) || !isItsCause && life.link().released()) {
+            return new GroupState.Cover(answered.alert().id(), false);
+        }
+        Life repaired = isItsCause
+                ? answered
+                : links.causes(life).stream()
+                        .filter(cause ->
+                                answered.alert().ack().equals(cause.alert().ack()))
+                        .findFirst()
+                        .orElse(answered);
+        return new GroupState.Cover(repaired.alert().id(), true);
     }
 
     /** The other alerts of its group whose acknowledgement may stand for it. */

@@ -7,6 +7,7 @@ import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.EffectsText;
 import io.tocsin.model.GroupLink;
+import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Rules;
@@ -130,10 +131,16 @@ public final class GroupWording implements AlertFollower {
         if (failing.isEmpty()) {
             return life;
         }
-        boolean waits = failing.stream()
-                .anyMatch(one -> agenda.dependents(life.alert().id()).contains(one));
+        boolean waits = agenda.dependents(life.alert().id()).stream()
+                .anyMatch(one -> pagesAfter(one, life) && failing.contains(one));
         String text = EffectsText.notBack(failing.stream().map(Life::alert).toList(), life.alert());
         return life.with(life.link().endingWith(waits ? text + ". You are notified again if that lasts" : text));
+    }
+
+    private static boolean pagesAfter(Life dependent, Life ended) {
+        return !dependent.alert().acknowledged()
+                || new GroupState.Cover(ended.alert().id(), true)
+                        .equals(dependent.tracking().group().cover());
     }
 
     /**

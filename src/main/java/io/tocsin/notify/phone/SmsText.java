@@ -5,6 +5,7 @@ import io.tocsin.model.AlertNames;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.EffectsText;
 import io.tocsin.model.Notification;
+import io.tocsin.model.Text;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.NotificationText;
@@ -25,6 +26,9 @@ record SmsText(ZoneId zone, MessageLinks links, boolean takesReplies) {
     private static final String SENDER = "Tocsin: ";
     private static final int AMONG_OTHERS = 70;
 
+    /** A reply covers what fails with an alert, so a long title has to leave room for that. */
+    private static final int BEFORE_ITS_GROUP = 100;
+
     /** The beginning of the detail of a notification to somebody who stands in for another person. */
     private static final Pattern STAND_IN =
             Pattern.compile("(?:^|; )(\\S++ (?:cannot be reached|is on call now, in place of [^\\s;]++))");
@@ -44,7 +48,8 @@ record SmsText(ZoneId zone, MessageLinks links, boolean takesReplies) {
         List<String> effects = EffectsText.lines(alert);
         String counted = consequences == 0 ? "" : ", the cause of " + Summary.alerts(consequences);
         String text = NotificationText.withItsGroup(
-                SENDER + title + (effects.isEmpty() ? counted : "") + whyThisPerson(one), alert);
+                SENDER + (effects.isEmpty() ? title + counted : Text.cut(title, BEFORE_ITS_GROUP)) + whyThisPerson(one),
+                alert);
         String ending = ending("Reply ACK", links.answer(one));
         // the changes are left out if they would cut anything off
         return NotificationText.changesBefore(one, zone)
@@ -66,7 +71,8 @@ record SmsText(ZoneId zone, MessageLinks links, boolean takesReplies) {
      */
     String of(Summary asked, List<Notification> notices, Instant now) {
         String named = asked.first().stream()
-                .map(alert -> asked.headline(alert, zone, AMONG_OTHERS))
+                .map(alert -> asked.headline(alert, zone, AMONG_OTHERS)
+                        + Text.cut(NotificationText.withItsGroup("", alert), AMONG_OTHERS))
                 .collect(Collectors.joining("; "));
         String more = asked.more() == 0 ? "" : "; and " + Digest.number(asked.more()) + " more";
         String also = notices.isEmpty() ? "" : ". Also " + String.join("; ", new Digest(notices, now).counts());
