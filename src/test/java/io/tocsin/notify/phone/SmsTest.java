@@ -11,8 +11,10 @@ import io.tocsin.bus.Failure;
 import io.tocsin.fake.FakeTwilio;
 import io.tocsin.fake.Fault;
 import io.tocsin.fake.SignedRequest;
+import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.GroupLink;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Severity;
@@ -210,6 +212,15 @@ class SmsTest {
         phone.pass(ONE_COMMAND);
         assertThat(arrives(2).body()).isEqualTo("Tocsin: Acknowledged by bob: n1: memory at 96 %");
         assertThat(reply("ack")).isEqualTo("Tocsin: Already acknowledged by bob.");
+    }
+
+    @Test
+    void smsAboutSeveralAlertsNamesWhatAReplyWouldCoverWithThem() {
+        Alert shop = GroupLink.NONE.withCause("a1", "Redis is down on db-1").on(alert("n1", Severity.CRITICAL));
+        phone.fire(Duration.ZERO, List.of(shop, alert("n2", Severity.CRITICAL)));
+        assertThat(arrives(1).body())
+                .startsWith("Tocsin: 2 critical alerts")
+                .contains("Probably because Redis is down on db-1");
     }
 
     @Test
