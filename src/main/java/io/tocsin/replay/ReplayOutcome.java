@@ -138,12 +138,17 @@ public final class ReplayOutcome {
         Map<String, Long> all = new TreeMap<>(suppressed);
         alerts.values()
                 .forEach(alert -> alert.suppressed()
-                        .forEach(one -> all.merge(word(one.alert().suppression().kind()), 1L, Long::sum)));
+                        .forEach(one -> all.merge(word(one.alert().suppression()), 1L, Long::sum)));
         all.values().removeIf(count -> count == 0);
         return all;
     }
 
-    private static String word(Suppression.Kind kind) {
+    /** @param by null if another alert of its group has paged for an alert */
+    private static String word(Suppression by) {
+        if (by == null) {
+            return GROUP;
+        }
+        Suppression.Kind kind = by.kind();
         return kind == Suppression.Kind.POSSIBLE_CONSEQUENCE ? Suppression.Kind.CONSEQUENCE.wire() : kind.wire();
     }
 

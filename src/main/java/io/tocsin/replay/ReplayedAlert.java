@@ -6,6 +6,7 @@ import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.GroupLink;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Transition;
@@ -67,9 +68,10 @@ public final class ReplayedAlert {
         }
     }
 
-    /** Adds a notification that was not sent because the alert was suppressed. */
+    /** Adds a notification that was not sent because the alert was suppressed, or another one has paged for it. */
     void addSuppressed(Notification notification) {
-        if (notification.alert().suppression() != null) {
+        if (notification.alert().suppression() != null
+                || GroupLink.of(notification.alert()).follows()) {
             suppressed.add(notification);
         }
     }

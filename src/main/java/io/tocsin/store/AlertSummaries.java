@@ -152,7 +152,7 @@ public final class AlertSummaries {
             return new Handling(
                     Rows.constant(AlertState.class, row.getString(11)),
                     kind == null ? null : Rows.constant(Suppression.Kind.class, kind),
-                    kind == null ? null : name(row, 13),
+                    name(row, 13),
                     name(row, 14));
         }
 

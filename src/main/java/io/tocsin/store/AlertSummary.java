@@ -3,6 +3,7 @@ package io.tocsin.store;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.GroupLink;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import java.time.Instant;
@@ -63,15 +64,17 @@ public record AlertSummary(
      * What became of an alert.
      *
      * @param suppression what suppresses it, or did at its end; null if nothing does
-     * @param suppressedBy the id of that cause or silence, or the name of that maintenance window
+     * @param suppressedBy the id of that cause or silence, or the name of that maintenance window. If nothing suppresses it, the id of the
+     *     alert that pages in its place, or did at its end; null if there is none either
      * @param actedBy the first person who acknowledged it, resolved it, or silenced it after it had fired; null if nobody did
      */
     public record Handling(AlertState state, Suppression.Kind suppression, String suppressedBy, String actedBy) {
         /** As far as the present state of an alert tells. */
         static Handling of(Alert alert) {
             Suppression by = alert.suppression();
-            return new Handling(
-                    alert.state(), by == null ? null : by.kind(), by == null ? null : by.id(), actor(alert));
+            return by == null
+                    ? new Handling(alert.state(), null, GroupLink.of(alert).leaderId(), actor(alert))
+                    : new Handling(alert.state(), by.kind(), by.id(), actor(alert));
         }
 
         private static String actor(Alert alert) {
@@ -96,9 +99,10 @@ public record AlertSummary(
     /** The latest message of an alert, and its labels. */
     public record Wording(String message, Map<String, String> labels) {}
 
-    /** The id of the alert of which this one is a consequence, or was at its end; null if there is none. */
+    /** The id of the alert of which this one is a consequence or a follower, or was at its end; null if there is none. */
     public String causeId() {
-        return handling.suppression == Suppression.Kind.CONSEQUENCE
+        return handling.suppression == null
+                        || handling.suppression == Suppression.Kind.CONSEQUENCE
                         || handling.suppression == Suppression.Kind.POSSIBLE_CONSEQUENCE
                 ? handling.suppressedBy
                 : null;

@@ -12,12 +12,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Decides which alerts are one problem, for every list and count that people read. The web UI does the same for open alerts in
  * {@code problems.js}.
  *
- * <p>A consequence belongs to its cause. A silenced alert has no recorded cause, so the alerts that one silence holds back on one
+ * <p>A consequence belongs to its cause, and an alert of a group to the one that pages for it. If that one has resolved and is not among
+ * the alerts, the rest of its group stays one problem.
+ *
+ * <p>A silenced alert has no recorded cause, so the alerts that one silence holds back on one
  * node at the same time are one problem. If that is the node's outage, it belongs to an outage of several nodes that fired together
  * with it and has the same silence.
  */
@@ -57,6 +61,13 @@ public final class ProblemFolding {
                 .flatMap(ofPlace -> simultaneous(ofPlace).stream())
                 .forEach(this::join);
         leaders.replaceAll((id, leader) -> widen(leader, silenced.getOrDefault(place(leader, null), List.of())));
+        alerts.stream()
+                .filter(one -> one.handling().suppression() == null
+                        && one.causeId() != null
+                        && !byId.containsKey(one.causeId()))
+                .collect(Collectors.groupingBy(AlertSummary::causeId))
+                .values()
+                .forEach(this::join);
     }
 
     /** The alert that stands for the problem of the alert with an id, which may be that alert itself; null for an unknown id. */

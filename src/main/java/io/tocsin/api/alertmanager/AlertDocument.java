@@ -2,6 +2,7 @@ package io.tocsin.api.alertmanager;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangesBefore;
+import io.tocsin.model.EffectsText;
 import io.tocsin.model.Fingerprint;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.UnknownImpact;
@@ -25,8 +26,12 @@ final class AlertDocument {
 
     private AlertDocument() {}
 
-    /** The document without its receivers and, for a consequence, with the id of its cause in {@code inhibitedBy}. */
-    static JsonObject of(Alert alert, Map<String, String> labels, Instant now) {
+    /**
+     * The document without its receivers and, for a consequence, with the id of its cause in {@code inhibitedBy}.
+     *
+     * @param leaderId the open alert that pages in its place, which counts as such a cause; null for none
+     */
+    static JsonObject of(Alert alert, Map<String, String> labels, String leaderId, Instant now) {
         JsonObject json = new JsonObject()
                 .put("labels", new JsonObject(new TreeMap<>(labels)))
                 .put("annotations", annotations(alert))
@@ -34,7 +39,7 @@ final class AlertDocument {
                 .put("updatedAt", alert.updatedAt().toString())
                 .put("endsAt", now.plus(UNTIL).toString())
                 .put("fingerprint", Fingerprint.of(labels))
-                .put("status", status(alert.suppression()));
+                .put("status", status(alert.suppression(), leaderId));
         Object generator = alert.symptom().context().get(GENERATOR);
         return json.put("generatorURL", generator == null ? "" : generator.toString());
     }
@@ -65,6 +70,10 @@ final class AlertDocument {
         if (alert.symptom().runbook() != null && !annotations.containsKey("runbook_url")) {
             annotations.put("runbook", alert.symptom().runbook());
         }
+        List<String> group = EffectsText.lines(alert);
+        if (!group.isEmpty()) {
+            annotations.put("related", String.join(". ", group));
+        }
         if (alert.ack() != null) {
             String message = alert.ack().message();
             annotations.put(
@@ -73,9 +82,9 @@ final class AlertDocument {
         return annotations;
     }
 
-    private static JsonObject status(Suppression suppression) {
+    private static JsonObject status(Suppression suppression, String leaderId) {
         List<String> silencedBy = List.of();
-        List<String> inhibitedBy = List.of();
+        List<String> inhibitedBy = leaderId == null ? List.of() : List.of(leaderId);
         List<String> mutedBy = List.of();
         if (suppression != null) {
             switch (suppression.kind()) {
@@ -86,7 +95,7 @@ final class AlertDocument {
             }
         }
         return new JsonObject()
-                .put("state", suppression == null ? "active" : "suppressed")
+                .put("state", suppression == null && leaderId == null ? "active" : "suppressed")
                 .put("silencedBy", new JsonArray(silencedBy))
                 .put("inhibitedBy", new JsonArray(inhibitedBy))
                 .put("mutedBy", new JsonArray(mutedBy));

@@ -2,6 +2,7 @@ package io.tocsin.api.alertmanager;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.Fingerprint;
+import io.tocsin.model.GroupLink;
 import io.tocsin.model.Limit;
 import io.vertx.core.MultiMap;
 import io.vertx.core.json.JsonArray;
@@ -35,6 +36,9 @@ public final class OpenAlerts {
     /** The fingerprints of all open alerts by id, as a consequence names its cause. */
     private final Map<String, String> fingerprints = new HashMap<>();
 
+    /** The alerts of groups that match the labels. Their status depends on whether their leader is open, which may be added later. */
+    private final List<Alert> followers = new ArrayList<>();
+
     /**
      * For the parameters of a request.
      *
@@ -56,14 +60,31 @@ public final class OpenAlerts {
         if (query.labels() != null && !query.labels().matches(alert)) {
             return;
         }
-        JsonObject document = AlertDocument.of(alert, labels, now);
-        if (query.wants(document)) {
-            found.put(alert.id(), document);
+        if (GroupLink.of(alert).follows()) {
+            followers.add(alert);
+        } else {
+            addIfWanted(alert, AlertDocument.of(alert, labels, null, now));
         }
-        if (found.size() > MAX_ALERTS) {
+        if (found.size() + followers.size() > MAX_ALERTS) {
             throw new IllegalArgumentException(
                     "filter: more than " + MAX_ALERTS + " alerts match; ask for fewer, such as severity=\"critical\"");
         }
+    }
+
+    private void addIfWanted(Alert alert, JsonObject document) {
+        if (query.wants(document)) {
+            found.put(alert.id(), document);
+        }
+    }
+
+    /** An alert whose leader has resolved is active, as no other one in the list would stand for it. */
+    private void addFollowers() {
+        for (Alert alert : followers) {
+            String leaderId = GroupLink.of(alert).leaderId();
+            String open = fingerprints.containsKey(leaderId) ? leaderId : null;
+            addIfWanted(alert, AlertDocument.of(alert, AlertDocument.labels(alert), open, now));
+        }
+        followers.clear();
     }
 
     /**
@@ -73,6 +94,7 @@ public final class OpenAlerts {
      *     and only the silence that lasts longest
      */
     public void addPresent(JsonArray present) {
+        addFollowers();
         for (Object one : present) {
             JsonObject owned = (JsonObject) one;
             JsonObject alert = found.get(owned.getString("id"));

@@ -57,6 +57,7 @@ public record MessageRecorder(MessageLog log, Function<String, Optional<String>>
     private static boolean asks(Notification one) {
         return one.alert().open()
                 && !one.alert().acknowledged()
+                && !one.isQuiet()
                 && one.change().told()
                 && (one.first() || one.change() != ChangeKind.FELL && one.reason() != Reason.CONSEQUENCES);
     }

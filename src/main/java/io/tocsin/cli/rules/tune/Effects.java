@@ -1,6 +1,8 @@
 package io.tocsin.cli.rules.tune;
 
+import io.tocsin.model.GroupLink;
 import io.tocsin.model.Text;
+import io.tocsin.monitor.simulate.Delivery;
 import io.tocsin.replay.ReplayOutcome;
 import io.tocsin.replay.ReplayedAlert;
 import io.vertx.core.json.JsonArray;
@@ -64,7 +66,7 @@ final class Effects {
     /** Adds the alerts of other types, which rules may derive from the tuned ones or hold back as their consequences. */
     void addOthers(String tunedType, ReplayOutcome before, ReplayOutcome after) {
         for (ReplayedAlert one : before.alerts()) {
-            if (!one.key().alertType().equals(tunedType) && !one.accepted().isEmpty()) {
+            if (!one.key().alertType().equals(tunedType) && hasPaged(one)) {
                 Firing was = firing(before, one);
                 Firing is = firing(after, one);
                 boolean differs = was != null
@@ -75,7 +77,7 @@ final class Effects {
             }
         }
         for (ReplayedAlert one : after.alerts()) {
-            if (!one.key().alertType().equals(tunedType) && !one.accepted().isEmpty()) {
+            if (!one.key().alertType().equals(tunedType) && hasPaged(one)) {
                 Firing was = firing(before, one);
                 boolean isNew = was == null || was.notified().isEmpty();
                 if (isNew && others.add(List.of(one.key(), one.firedAt(), "new"))) {
@@ -83,6 +85,13 @@ final class Effects {
                 }
             }
         }
+    }
+
+    /** An alert of a group has not, if receivers were only told quietly of it and then of its end. */
+    private static boolean hasPaged(ReplayedAlert alert) {
+        return alert.accepted().stream()
+                .map(Delivery::notification)
+                .anyMatch(one -> !GroupLink.of(one.alert()).follows() || Firing.isPage(one));
     }
 
     private static Firing firing(ReplayOutcome outcome, ReplayedAlert during) {

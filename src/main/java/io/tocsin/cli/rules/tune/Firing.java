@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * @param at when it first fired
  * @param worst its highest severity
  * @param worstAt when it first had that severity
- * @param notified when each receiver first heard of it
+ * @param notified when each receiver first heard of it, other than by a message that wakes nobody
  * @param reasons why it fired
  */
 record Firing(Instant at, Severity worst, Instant worstAt, Map<String, Instant> notified, List<Because> reasons) {
@@ -61,7 +61,7 @@ record Firing(Instant at, Severity worst, Instant worstAt, Map<String, Instant> 
         for (ReplayedAlert alert : alerts) {
             for (Delivery delivery : alert.accepted()) {
                 Notification one = delivery.notification();
-                if (CALLS.contains(one.change()) || one.first() && one.change() != ChangeKind.RESOLVED) {
+                if (isPage(one)) {
                     notified.putIfAbsent(one.receiver(), delivery.at());
                 }
             }
@@ -72,6 +72,11 @@ record Firing(Instant at, Severity worst, Instant worstAt, Map<String, Instant> 
                 worstAt,
                 notified,
                 alerts.stream().flatMap(one -> one.reasons().stream()).toList());
+    }
+
+    /** Whether a notification calls for somebody's attention. */
+    static boolean isPage(Notification one) {
+        return !one.isQuiet() && (CALLS.contains(one.change()) || one.first() && one.change() != ChangeKind.RESOLVED);
     }
 
     /** The zone in which times are shown: UTC by that name, and not as Z. */
