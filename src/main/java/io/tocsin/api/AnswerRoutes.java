@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.api.access.AuditEvent;
 import io.tocsin.api.access.AuditWriter;
 import io.tocsin.api.access.RateLimiter;
+import io.tocsin.api.answer.AlertGroup;
 import io.tocsin.api.answer.AnswerLinks;
 import io.tocsin.api.answer.AnswerLinks.Link;
 import io.tocsin.api.answer.AnswerPage;
@@ -18,17 +19,23 @@ import io.tocsin.bus.Failure;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertLinks;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.EffectsText;
 import io.tocsin.model.Life;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
+import io.tocsin.model.Transition;
 import io.tocsin.notify.Answer;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestBody;
 import io.tocsin.serve.Responses;
+import io.tocsin.silence.AccountScope;
 import io.tocsin.store.kept.UsedLink;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Clock;
@@ -128,10 +135,26 @@ final class AnswerRoutes {
      * @param alert that of the link, or the latest one that has taken over its escalation; null if it is unknown
      * @param mayReturn whether it has resolved, and its escalation goes on if it comes back
      * @param use null if the link was not used
+     * @param group what an acknowledgement by the link would cover; null if the alert is unknown
+     * @param raised whether the alert has become more severe since the message of the link
      */
-    private record LinkState(boolean stored, Alert alert, boolean mayReturn, UsedLink use) {
+    private record LinkState(
+            boolean stored, Alert alert, boolean mayReturn, UsedLink use, AlertGroup group, boolean raised) {
         private LinkState with(UsedLink other) {
-            return new LinkState(stored, alert, mayReturn, other);
+            return new LinkState(stored, alert, mayReturn, other, group, raised);
+        }
+
+        /**
+         * Whether the alert is more severe than its reader has seen it.
+         *
+         * @param onPage the severity on the page whose button was pressed; null for a button in the message itself
+         */
+        private boolean hasGotWorse(String onPage) {
+            return alert != null
+                    && Optional.ofNullable(onPage)
+                            .flatMap(Severity::ofWord)
+                            .map(shown -> alert.severity().compareTo(shown) > 0)
+                            .orElse(raised);
         }
 
         /** Whether the answer by the link never reached the alert, as when the process ended at that moment. */
@@ -230,10 +253,10 @@ final class AnswerRoutes {
     private Future<LinkState> read(Link link) {
         return reads.read(() -> stored(link))
                 .compose(state -> state.lost(clock.instant())
-                        ? uses.release(link).map(free -> new LinkState(true, state.alert, state.mayReturn, null))
+                        ? uses.release(link).map(free -> state.with(null))
                         : Future.succeededFuture(state))
                 .compose(state -> state.alert == null ? Future.succeededFuture(state) : present(state))
-                .otherwise(unavailable -> new LinkState(false, null, false, null));
+                .otherwise(unavailable -> new LinkState(false, null, false, null, null, false));
     }
 
     private LinkState stored(Link link) {
@@ -243,13 +266,23 @@ final class AnswerRoutes {
                 stored,
                 life.map(Life::alert).orElse(null),
                 life.filter(one -> one.awaitsReturn(clock.instant())).isPresent(),
-                uses.find(link).orElse(null));
+                uses.find(link).orElse(null),
+                life.map(one -> AlertGroup.read(
+                                sources.history(), one, link.receiver(), AccountScope.ALL, clock.instant()))
+                        .orElse(null),
+                sources.history().transitions(link.alertId()).stream()
+                        .filter(change -> change.revision() > link.revision())
+                        .map(Transition::kind)
+                        .filter(kind -> kind == ChangeKind.RAISED || kind == ChangeKind.FELL)
+                        .reduce((earlier, later) -> later)
+                        .equals(Optional.of(ChangeKind.RAISED)));
     }
 
     private Future<LinkState> present(LinkState state) {
         JsonObject alert = AlertJson.encode(state.alert);
         return figures.update(alert, List.of(alert))
-                .map(now -> new LinkState(true, AlertJson.decode(now), state.mayReturn, state.use));
+                .map(now -> new LinkState(
+                        true, AlertJson.decode(now), state.mayReturn, state.use, state.group, state.raised));
     }
 
     private void show(RoutingContext ctx, Link link, LinkState state) {
@@ -270,8 +303,20 @@ final class AnswerRoutes {
                     Answer.ACK,
                     Answer.RESOLVE);
         } else {
-            page(ctx, 200, Tone.PLAIN, state.notice(link), state.alert, choices(state.alert, link, state.use != null));
+            offer(ctx, 200, Tone.PLAIN, state.notice(link), link, state);
         }
+    }
+
+    /** The page with all buttons that the link has. */
+    private void offer(RoutingContext ctx, int status, Tone tone, String notice, Link link, LinkState state) {
+        page(
+                ctx,
+                status,
+                tone,
+                notice,
+                state.alert,
+                state.group,
+                LinkResponse.choices(state.alert, link.by(), state.use != null));
     }
 
     private static Answer[] choices(Alert alert, Link link, boolean used) {
@@ -286,7 +331,7 @@ final class AnswerRoutes {
             page(ctx, 400, Tone.BAD, "Nothing was changed: " + mistake.getMessage() + ".", null);
             return;
         }
-        Responder by = Caller.of(ctx).responder(link.by(), true, Answer.Way.LINK);
+        Responder by = Caller.of(ctx).responder(link);
         if (response.revisesAck() && state.canRevise(link)) {
             carryOut(ctx, link, state, response, by);
             return;
@@ -304,6 +349,14 @@ final class AnswerRoutes {
         }
         if (end != null) {
             conflict(ctx, link, state, response.answer(), by, end);
+            return;
+        }
+        if (response.answer() == Answer.SILENCE
+                && state.hasGotWorse(ctx.request().getParam("severity"))) {
+            String why = "Not silenced, because the alert has become "
+                    + state.alert.severity().wire() + " since.";
+            answers.refuse(Answer.SILENCE, link.alertId(), why, by);
+            offer(ctx, Failure.CONFLICT, Tone.BAD, why, link, state);
             return;
         }
         Instant now = clock.instant();
@@ -351,7 +404,13 @@ final class AnswerRoutes {
                     } else if (answer == Answer.ACK && !after.open()) {
                         page(ctx, 200, Tone.GOOD, "Acknowledged by " + by.name() + ". " + BEGINS_ANEW, after);
                     } else if (answer == Answer.ACK && after.ack().by().equals(by.name())) {
-                        page(ctx, 200, Tone.GOOD, done(answer, by, after), after, choices(after, link, true));
+                        page(
+                                ctx,
+                                200,
+                                Tone.GOOD,
+                                done(answer, by, after) + covered(result),
+                                after,
+                                choices(after, link, true));
                     } else {
                         page(ctx, 200, Tone.GOOD, done(answer, by, after), after);
                     }
@@ -374,6 +433,14 @@ final class AnswerRoutes {
                                     ? new Answer[] {answer}
                                     : choices(state.alert, link, state.use != null));
                 });
+    }
+
+    /** A sentence about the other alerts that an acknowledgement has covered; empty if there are none. */
+    private static String covered(JsonObject reply) {
+        List<String> said = reply.getJsonArray("covers", new JsonArray()).stream()
+                .map(one -> ((JsonObject) one).getString("text"))
+                .toList();
+        return said.isEmpty() ? "" : " This also covers: " + EffectsText.few(said) + ".";
     }
 
     private static String refusal(Answer answer, Alert alert, Throwable fault) {
@@ -406,7 +473,11 @@ final class AnswerRoutes {
             case UNACK ->
                 "The acknowledgement is withdrawn. Escalation resumes"
                         + (after.acknowledged() ? " if the problem comes back." : ".");
-            case SILENCE -> "Silenced for " + Text.duration(Answers.SILENCE) + ". The alert stays open.";
+            case SILENCE ->
+                "Silenced for " + Text.duration(Answers.SILENCE) + ". The alert stays open"
+                        + (after == null || after.severity() == Severity.CRITICAL
+                                ? "."
+                                : ", and is notified if it gets more severe.");
             case RESOLVE -> "Resolved by " + by.name() + ".";
             case NEXT_PERSON -> "Escalated by " + by.name() + ". Someone else is being notified.";
         };
@@ -423,12 +494,23 @@ final class AnswerRoutes {
     }
 
     private void page(RoutingContext ctx, int status, Tone tone, String notice, Alert alert, Answer... choices) {
+        page(ctx, status, tone, notice, alert, null, List.of(choices));
+    }
+
+    private void page(
+            RoutingContext ctx,
+            int status,
+            Tone tone,
+            String notice,
+            Alert alert,
+            AlertGroup group,
+            List<Answer> choices) {
         if (beginPage(ctx)) {
             Responses.json(ctx, status, JsonObject.of("notice", notice));
             return;
         }
         runbook(alert, ctx.request().getParam("runbook"))
-                .map(runbook -> AnswerPage.of(tone, notice, alert, List.of(choices), runbook, clock.instant()))
+                .map(runbook -> AnswerPage.of(tone, notice, alert, group, choices, runbook, clock.instant()))
                 .onSuccess(page -> Responses.write(ctx, status, "text/html; charset=utf-8", page))
                 .onFailure(ctx::fail);
     }

@@ -2,11 +2,11 @@ package io.tocsin.api;
 
 import io.tocsin.api.access.AuditEvent;
 import io.tocsin.api.access.AuditWriter;
+import io.tocsin.api.answer.ShownSeverity;
 import io.tocsin.bus.CommandKeys;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Alert;
 import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.Commands;
@@ -23,8 +23,13 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Acknowledges, resolves and silences the alerts of a list of ids, and no others. Each id has its own result: one that is
@@ -71,10 +76,11 @@ final class BulkRoutes {
      *
      * @param fault null if the command was carried out
      * @param forAllTeams the teams that it was acknowledged for as the person could not be placed; null otherwise
+     * @param covers the other alerts that were acknowledged with it; null for none
      */
-    private record Result(String id, HttpFault fault, JsonArray forAllTeams) {
+    private record Result(String id, HttpFault fault, JsonArray forAllTeams, JsonArray covers) {
         Result(String id, HttpFault fault) {
-            this(id, fault, null);
+            this(id, fault, null, null);
         }
 
         boolean done() {
@@ -85,6 +91,9 @@ final class BulkRoutes {
             JsonObject json = new JsonObject().put("alert_id", id).put("status", done() ? 200 : fault.status());
             if (forAllTeams != null) {
                 json.put("for_all_teams", forAllTeams);
+            }
+            if (covers != null) {
+                json.put("covers", covers);
             }
             return done() ? json : json.put("error", fault.getMessage());
         }
@@ -104,7 +113,8 @@ final class BulkRoutes {
     private void sendForEach(RoutingContext ctx, List<String> ids, String action, Function<String, Command> command) {
         List<Future<Result>> results = ids.stream()
                 .map(id -> commands.execute(Caller.of(ctx).limited(command.apply(id)))
-                        .map(alert -> new Result(id, null, alert.getJsonArray("for_all_teams")))
+                        .map(alert ->
+                                new Result(id, null, alert.getJsonArray("for_all_teams"), alert.getJsonArray("covers")))
                         .otherwise(failure -> new Result(id, Responses.fault(ctx, failure)))
                         .onSuccess(result -> audit(ctx, action, result)))
                 .toList();
@@ -128,14 +138,17 @@ final class BulkRoutes {
         JsonObject request = fields.unchecked().put("created_by", Caller.of(ctx).actorIn(fields, "created_by"));
         AccountScope scope = Caller.of(ctx).scope();
 
-        respond(
-                ctx,
-                reads.read(() -> ids.stream().map(id -> checkOpen(id, scope)).toList())
-                        .compose(results -> silenceOpen(request, results, scope)));
+        respond(ctx, reads.read(() -> stored(ids)).compose(alerts -> silenceOpen(ctx, request, ids, alerts, scope)));
     }
 
-    private Result checkOpen(String id, AccountScope scope) {
-        Alert alert = history.life(id).map(Life::alert).orElse(null);
+    private Map<String, Alert> stored(List<String> ids) {
+        Map<String, Alert> alerts = new HashMap<>();
+        ids.forEach(id -> history.life(id).ifPresent(life -> alerts.put(id, life.alert())));
+        return alerts;
+    }
+
+    /** @param alert null if it is not stored */
+    private static Result checkOpen(String id, Alert alert, AccountScope scope) {
         if (alert == null) {
             return new Result(id, HttpFault.notFound("there is no alert " + id));
         }
@@ -151,15 +164,41 @@ final class BulkRoutes {
                         : new HttpFault(Failure.CONFLICT, Text.clean("alert " + id + " is resolved" + reason)));
     }
 
-    /** Creates one silence for the alerts that are open; none if there are none. */
-    private Future<JsonObject> silenceOpen(JsonObject request, List<Result> results, AccountScope scope) {
-        List<String> open =
-                results.stream().filter(Result::done).map(Result::id).toList();
-        if (open.isEmpty()) {
-            return Future.succeededFuture(answer(results));
+    /** Creates a silence for each severity of the alerts that are open, so that each of them is notified if it gets worse. */
+    private Future<JsonObject> silenceOpen(
+            RoutingContext ctx, JsonObject request, List<String> ids, Map<String, Alert> alerts, AccountScope scope) {
+        Map<String, Result> results = new LinkedHashMap<>();
+        ids.forEach(id -> results.put(id, checkOpen(id, alerts.get(id), scope)));
+        Map<Optional<LabelMatcher>, List<String>> bySeverity = ids.stream()
+                .filter(id -> results.get(id).done())
+                .collect(Collectors.groupingBy(
+                        id -> ShownSeverity.matcher(alerts.get(id)), LinkedHashMap::new, Collectors.toList()));
+        JsonArray created = new JsonArray();
+        Future<Void> added = Future.succeededFuture();
+        for (Map.Entry<Optional<LabelMatcher>, List<String>> alike : bySeverity.entrySet()) {
+            JsonArray matchers =
+                    new JsonArray().add(LabelMatcher.ofAlerts(alike.getValue()).toString());
+            alike.getKey().ifPresent(severity -> matchers.add(severity.toString()));
+            added = added.compose(before -> silences.add(request.copy().put("matchers", matchers), scope)
+                    .transform(done -> {
+                        if (done.succeeded()) {
+                            created.add(done.result());
+                        } else if (created.isEmpty()) {
+                            return Future.failedFuture(done.cause());
+                        } else {
+                            // the earlier silences are in force, so the client has to learn of them
+                            HttpFault fault = Responses.fault(ctx, done.cause());
+                            alike.getValue().forEach(id -> results.put(id, new Result(id, fault)));
+                        }
+                        return Future.succeededFuture();
+                    }));
         }
-        request.put("matchers", JsonArray.of(LabelMatcher.ofAlerts(open).toString()));
-        return silences.add(request, scope).map(silence -> answer(results).put("silence", silence));
+        return added.map(all -> {
+            JsonObject answer = answer(List.copyOf(results.values()));
+            return created.isEmpty()
+                    ? answer
+                    : answer.put("silence", created.getValue(0)).put("silences", created);
+        });
     }
 
     private static BodyFields fields(RoutingContext ctx, CommandKeys keys, String example) {

@@ -3,6 +3,7 @@ package io.tocsin.api;
 import io.tocsin.api.access.AuditEvent;
 import io.tocsin.api.access.Credentials;
 import io.tocsin.api.access.Identity;
+import io.tocsin.api.answer.AnswerLinks;
 import io.tocsin.api.answer.Responder;
 import io.tocsin.bus.Failure;
 import io.tocsin.monitor.port.Command;
@@ -161,8 +162,9 @@ final class Caller {
     }
 
     /** The sender as one who answers a notification; {@code verified} says whether the way proves the name. */
-    Responder responder(String name, boolean verified, Answer.Way way) {
-        return new Responder(name, verified, way, client, request);
+    /** Who responds by a link. The response covers what the messages to its receiver have named. */
+    Responder responder(AnswerLinks.Link link) {
+        return new Responder(link.by(), true, Answer.Way.LINK, client, request, null, link.receiver());
     }
 
     AuditEvent auditEvent(String action, String target, AuditEvent.Outcome outcome, String detail) {

@@ -84,7 +84,7 @@ final class DigestLinks {
                     + " answer=ack&for=30m. Open an alert to respond in another way.";
             return answers.read(link.several()).map(state -> page(ctx, 400, Tone.BAD, notice, state, hasMore(state)));
         }
-        Responder by = Caller.of(ctx).responder(link.by(), true, Answer.Way.LINK);
+        Responder by = Caller.of(ctx).responder(link);
         return answers.acknowledge(link.several(), response.get(), by)
                 .compose(result -> result.complete() && result.acknowledged() > 0
                         ? uses.use(link, Answer.ACK, clock.instant()).map(result)

@@ -1,5 +1,6 @@
 package io.tocsin.api;
 
+import io.tocsin.api.answer.AlertGroup;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.model.Because;
 import io.tocsin.model.Life;
@@ -15,6 +16,7 @@ import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
+import io.tocsin.silence.AccountScope;
 import io.tocsin.store.History;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -79,6 +81,7 @@ final class WhyRoutes {
     List<HttpRoute> routes() {
         return List.of(
                 HttpRoute.get("/api/v1/alerts/:id/why", Access.VIEWER, this::why),
+                HttpRoute.get("/api/v1/alerts/:id/group", Access.VIEWER, this::group),
                 HttpRoute.get("/api/v1/recipients", Access.VIEWER, this::recipients),
                 HttpRoute.get("/api/v1/rules/:rule/why-not", Access.VIEWER, this::whyNot)
                         .parameters("node", "cluster", "at"),
@@ -127,9 +130,22 @@ final class WhyRoutes {
                         parameters.texts("label"), parameters.text("at"), parameters.zone("time_zone"))));
     }
 
+    private void group(RoutingContext ctx) {
+        String id = ctx.pathParam("id");
+        AccountScope scope = Caller.of(ctx).scope();
+        Responses.send(
+                ctx,
+                reads.read(() -> group(AlertRoutes.stored(history, id), scope).toBuffer()));
+    }
+
+    private JsonObject group(Life life, AccountScope scope) {
+        return AlertGroup.read(history, life, null, scope, clock.instant()).json();
+    }
+
     private void why(RoutingContext ctx) {
         String id = ctx.pathParam("id");
-        Future<JsonObject> stored = reads.read(() -> why(AlertRoutes.stored(history, id)));
+        AccountScope scope = Caller.of(ctx).scope();
+        Future<JsonObject> stored = reads.read(() -> why(AlertRoutes.stored(history, id), scope));
         Responses.send(
                 ctx,
                 stored.compose(this::addSessionPart)
@@ -149,7 +165,7 @@ final class WhyRoutes {
                 .otherwise(why);
     }
 
-    private JsonObject why(Life life) {
+    private JsonObject why(Life life, AccountScope scope) {
         JsonObject document = AlertJson.encode(life.alert());
         JsonObject summary = new JsonObject();
         SUMMARY_FIELDS.forEach(name -> summary.put(name, document.getValue(name)));
@@ -161,6 +177,7 @@ final class WhyRoutes {
                 .put("alert", summary)
                 .put("rule_hash", life.alert().ruleHash())
                 .put("because", because)
+                .put("group", group(life, scope))
                 .put("suppressed_by", StoredSuppressions.of(life, notifications, clock.instant()));
         return addHistory(json, history, life, notifications);
     }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 public final class EffectsText {
 
     private static final int LONGEST = 100;
+    private static final int FEW = 3;
 
     /** A visitor sees no difference between these. */
     private static final Set<String> FAILED_PROBES =
@@ -34,10 +35,10 @@ public final class EffectsText {
                 : "This alert still stands";
     }
 
-    /** One of the {@link Incident#effects} of a cause. It names its node unless that is the node of the cause. */
+    /** One of the {@link Incident#effects} of a cause. It names its node unless that is the node of the cause, which may be null. */
     public static String of(Alert consequence, Alert cause) {
         String node = consequence.node();
-        boolean here = node == null || node.equals(cause.node());
+        boolean here = node == null || cause != null && node.equals(cause.node());
         if (node != null && FAILED_PROBES.contains(consequence.alertType())) {
             String component = Rules.text(consequence.symptom().context(), "component");
             if (!here || !component.isEmpty()) {
@@ -89,6 +90,15 @@ public final class EffectsText {
         }
         return Stream.concat(line("Probably because of it: ", led), line("With it: ", same))
                 .toList();
+    }
+
+    /** What some alerts say, in one phrase that names the first few: {@code shop fails, blog fails, wiki fails, and 2 more}. */
+    public static String few(List<String> said) {
+        Set<String> named = new LinkedHashSet<>(said.subList(0, Math.min(FEW, said.size())));
+        if (said.size() > named.size()) {
+            named.add(said.size() - named.size() + " more");
+        }
+        return line("", named).findFirst().orElse("");
     }
 
     private static Stream<String> line(String label, Set<String> effects) {

@@ -17,6 +17,9 @@ public record LabelMatcher(String name, String value, boolean isRegex, boolean i
     /** The name under which matchers see the id of an alert. Prometheus reserves such names, so no label has it. */
     public static final String ALERT_ID = "__alert_id__";
 
+    /** The name under which matchers see the severity of an alert, also if it has a label {@code severity} of its own. */
+    public static final String SEVERITY = "__severity__";
+
     /** The most alerts that a command or a matcher names by their ids. */
     @Limit("alert ids in one command")
     public static final int MAX_ALERTS = 1000;

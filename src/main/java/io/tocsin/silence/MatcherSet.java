@@ -24,7 +24,8 @@ import java.util.regex.Pattern;
 
 /**
  * Compiled matchers, which an alert has to satisfy together. They see its labels, and {@code alertname}, {@code cluster},
- * {@code node}, {@code subject} and {@code severity} where it has no such labels, and its id as {@link LabelMatcher#ALERT_ID}.
+ * {@code node}, {@code subject} and {@code severity} where it has no such labels. They always see {@link LabelMatcher#ALERT_ID} and
+ * {@link LabelMatcher#SEVERITY}.
  */
 public final class MatcherSet {
     @Limit("matchers of a silence")
@@ -224,7 +225,10 @@ public final class MatcherSet {
     }
 
     private static boolean isOfTheAlert(String name) {
-        return OWN.contains(name) || name.equals(LabelMatcher.ALERT_ID) || name.startsWith(SentLabels.PREFIX);
+        return OWN.contains(name)
+                || name.equals(LabelMatcher.ALERT_ID)
+                || name.equals(LabelMatcher.SEVERITY)
+                || name.startsWith(SentLabels.PREFIX);
     }
 
     /** Whether a label with a value satisfies the matchers on that label, while its absence does not. */
@@ -271,7 +275,7 @@ public final class MatcherSet {
             for (Severity severity : Severity.values()) {
                 boolean matches = matches(name -> switch (SentLabels.plain(name)) {
                     case "cluster" -> cluster;
-                    case "severity" -> severity.wire();
+                    case "severity", LabelMatcher.SEVERITY -> severity.wire();
                     case "alertname", "subject", LabelMatcher.ALERT_ID -> UNUSUAL;
                     default -> "";
                 });
@@ -396,6 +400,10 @@ public final class MatcherSet {
 
     /** The value of a label as matchers see it; empty if the alert has none. */
     public static String label(Alert alert, String name) {
-        return name.equals(LabelMatcher.ALERT_ID) ? alert.id() : Rules.label(alert, name);
+        return switch (name) {
+            case LabelMatcher.ALERT_ID -> alert.id();
+            case LabelMatcher.SEVERITY -> alert.severity().wire();
+            default -> Rules.label(alert, name);
+        };
     }
 }

@@ -50,6 +50,9 @@ public interface History {
                 .or(() -> named);
     }
 
+    /** At most a number of the open alerts for which one pages, in any order. While the store is unavailable, some may be missing. */
+    List<Life> followers(Alert leader, int limit);
+
     /** The alerts of a monitored cluster that were resolved at an instant or later. */
     List<Life> endedSince(String cluster, Instant since);
 

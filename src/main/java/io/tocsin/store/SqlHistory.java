@@ -197,6 +197,25 @@ final class SqlHistory implements History {
     }
 
     @Override
+    public List<Life> followers(Alert leader, int limit) {
+        if (degradedMode.servesFromMemory()) {
+            return List.of();
+        }
+        List<Life> stored = reader.list(
+                "reading grouped alerts",
+                LIVES + "cluster = ? AND state IN ('firing', 'acknowledged') AND suppression IS NULL"
+                        + " AND suppressed_by = ? LIMIT ?",
+                this::life,
+                leader.cluster(),
+                leader.id(),
+                limit);
+        // an earlier release leaves these columns as they are
+        return stored.stream()
+                .filter(one -> leader.id().equals(one.link().leaderId()))
+                .toList();
+    }
+
+    @Override
     public List<Life> endedSince(String cluster, Instant since) {
         return reader.list(
                 "reading resolved alerts",

@@ -295,7 +295,7 @@ class AnswerRoutesTest {
         String link = link(alert());
 
         assertPage(answer(link, "ack"), 200, "Acknowledged by mail");
-        assertThat(api.commands).containsExactly(new Command.Acknowledge(ID, "mail", "", null, null));
+        assertThat(api.commands).containsExactly(new Command.Acknowledge(ID, "mail", "", null, null, false, "mail"));
         api.now = api.now.plusSeconds(300);
         assertPage(
                 answer(link, "resolve"), 409, "This link was used 5m ago: the alert was acknowledged. A newer message");
@@ -323,7 +323,8 @@ class AnswerRoutesTest {
         assertPage(answer(link, "ack&for=30m"), 200, "Acknowledged by mail");
         assertThat(api.commands)
                 .last()
-                .isEqualTo(new Command.Acknowledge(ID, "mail", "", null, null).lasting(Duration.ofMinutes(30)));
+                .isEqualTo(new Command.Acknowledge(ID, "mail", "", null, null, false, "mail")
+                        .lasting(Duration.ofMinutes(30)));
         api.answerCommands(409, "there is no one else to escalate to");
         assertPage(answer(link, "next_person"), 409, "no one else", "Withdraw acknowledgement");
         assertPage(answer(link, "silence"), 409, "This link was used");
@@ -366,7 +367,7 @@ class AnswerRoutesTest {
         assertThat(silences).hasSize(affected ? 0 : 1);
         assertThat(api.commands)
                 .containsExactly(new Command.AcknowledgeForTeam(
-                        new Command.Acknowledge(ID, "mail", "", Duration.ofHours(2), null)));
+                        new Command.Acknowledge(ID, "mail", "", Duration.ofHours(2), null, false, "mail")));
     }
 
     @Test

@@ -89,6 +89,11 @@ final class FakeHistory implements History {
     }
 
     @Override
+    public List<Life> followers(Alert leader, int limit) {
+        return List.of();
+    }
+
+    @Override
     public List<Life> endedSince(String cluster, Instant since) {
         throw new AssertionError("the API does not ask this");
     }

@@ -75,6 +75,16 @@ public final class AnswerLinks implements AnswerPaths {
             this(name, alertId, by, expires, null);
         }
 
+        /** The receiver in whose message it stands. */
+        public String receiver() {
+            return several != null ? several.receiver() : name.substring(name.lastIndexOf('|') + 1);
+        }
+
+        /** The revision of the alert that its message has shown. Only for the link of a notification about one alert. */
+        public long revision() {
+            return Long.parseLong(name.split("\\|")[1]);
+        }
+
         /** Whether it came with a test message, which no stored alert belongs to. */
         public boolean test() {
             return alertId.startsWith(TEST);

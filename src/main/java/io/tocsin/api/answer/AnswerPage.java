@@ -6,6 +6,7 @@ import io.tocsin.model.AlertLinks;
 import io.tocsin.model.AlertNames;
 import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.EffectsText;
+import io.tocsin.model.GroupLink;
 import io.tocsin.model.Headline;
 import io.tocsin.model.JobOutput;
 import io.tocsin.model.Rules;
@@ -30,7 +31,10 @@ import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -52,6 +56,9 @@ public final class AnswerPage {
 
     /** The most alerts in a list; further ones are counted. */
     private static final int LISTED = 100;
+
+    private static final Pattern RELATION =
+            Pattern.compile("(Probably because(?! of it:)|[^:]++):? (.*)", Pattern.DOTALL);
 
     private static final String DURATION_FORM = """
             <form class="duration" method="post" action="?"><input type="hidden" name="answer" value="ack">
@@ -84,10 +91,18 @@ public final class AnswerPage {
      *
      * @param notice what happened, in a sentence or two; null for nothing
      * @param alert null if it is not shown
+     * @param group what its acknowledgement would cover; null if that is unknown
      * @param choices the buttons
      * @param runbook the alert's runbook as safe HTML; null for none
      */
-    public static Buffer of(Tone tone, String notice, Alert alert, List<Answer> choices, String runbook, Instant now) {
+    public static Buffer of(
+            Tone tone,
+            String notice,
+            Alert alert,
+            AlertGroup group,
+            List<Answer> choices,
+            String runbook,
+            Instant now) {
         AnswerPage page = new AnswerPage(now);
         page.head(
                 alert == null ? "Tocsin" : Headline.of(alert),
@@ -96,7 +111,10 @@ public final class AnswerPage {
         if (alert != null) {
             page.alert(alert);
         }
-        page.form(choices);
+        if (group != null && choices.contains(Answer.ACK)) {
+            page.coverage(group);
+        }
+        page.form(choices, alert);
         if (alert != null) {
             page.links(alert, runbook != null);
             page.rest(alert);
@@ -214,7 +232,7 @@ public final class AnswerPage {
         acknowledgements(alert);
         suppression(alert.suppression());
         if (alert.open()) {
-            EffectsText.lines(alert).stream().map(line -> line.split(": ", 2)).forEach(line -> fact(line[0], line[1]));
+            EffectsText.lines(alert).forEach(this::relation);
         }
         if (!AlertNames.consequences(alert).isEmpty()) {
             fact("Consequences", Text.cut(AlertNames.consequences(alert), FIRST_CHARACTERS));
@@ -223,12 +241,33 @@ public final class AnswerPage {
             fact(
                     "Ended",
                     time(alert.resolution().at()) + ": " + alert.resolution().because());
+            Optional.ofNullable(GroupLink.of(alert).afterword()).ifPresent(this::relation);
         }
         html.append("</dl>\n");
         JobOutput.of(alert).ifPresent(output -> {
             html.append("<h2>End of the output</h2>\n");
             preformatted(output.end(FIRST_LINES, FIRST_CHARACTERS));
         });
+    }
+
+    /** A line such as {@code With it: shop fails} or {@code Probably because Redis is down}. */
+    private void relation(String line) {
+        Matcher parts = RELATION.matcher(line);
+        if (parts.matches()) {
+            fact(Text.html(parts.group(1)), parts.group(2));
+        }
+    }
+
+    /** The facts above are those of the present, whereas a press covers only what the messages to its receiver have named. */
+    private void coverage(AlertGroup group) {
+        if (!group.covered().isEmpty()) {
+            html.append("<p class=\"covers\"><b>Acknowledge also covers:</b> " + timed(EffectsText.few(group.covered()))
+                    + ".</p>\n");
+        }
+        if (!group.leftOut().isEmpty()) {
+            html.append("<p class=\"covers\"><b>Not included:</b> " + timed(EffectsText.few(group.leftOut()))
+                    + ". That is notified by itself once you acknowledge.</p>\n");
+        }
     }
 
     private void acknowledgements(Alert alert) {
@@ -305,8 +344,12 @@ public final class AnswerPage {
         }
     }
 
-    /** Posts to the page's own path; without the fragment, so that the result is in view. */
-    private void form(List<Answer> choices) {
+    /**
+     * Posts to the page's own path; without the fragment, so that the result is in view.
+     *
+     * @param alert null if it is not shown; otherwise a silence says which severity was
+     */
+    private void form(List<Answer> choices, Alert alert) {
         if (choices.isEmpty()) {
             return;
         }
@@ -314,6 +357,11 @@ public final class AnswerPage {
         for (Answer choice : choices) {
             html.append("<button class=\"")
                     .append(choice.wire())
+                    .append(
+                            choice == Answer.SILENCE && alert != null
+                                    ? "\" formaction=\"?severity="
+                                            + alert.severity().wire()
+                                    : "")
                     .append("\" name=\"answer\" value=\"")
                     .append(choice.wire())
                     .append("\">")

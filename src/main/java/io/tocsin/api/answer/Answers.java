@@ -18,7 +18,6 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -96,7 +95,7 @@ public final class Answers {
                 by.request()));
     }
 
-    /** Silences an alert, and those that come with the same name and subject in its cluster. */
+    /** Silences an alert, and those that come with the same name and subject in its cluster, unless they are more severe. */
     private Future<JsonObject> silence(String alertId, Responder by) {
         return alerts.apply(alertId)
                 .compose(found -> found.map(Future::succeededFuture)
@@ -129,10 +128,12 @@ public final class Answers {
 
     /** The same matchers as those of the page: an alert's own labels hide the general ones of the same name. */
     private static JsonArray matchers(Alert alert) {
-        return new JsonArray(List.of(
-                matcher(alert, "alertname", alert.alertType()),
-                matcher(alert, "cluster", alert.cluster()),
-                matcher(alert, "subject", alert.subject())));
+        JsonArray matchers = new JsonArray()
+                .add(matcher(alert, "alertname", alert.alertType()))
+                .add(matcher(alert, "cluster", alert.cluster()))
+                .add(matcher(alert, "subject", alert.subject()));
+        ShownSeverity.matcher(alert).ifPresent(severity -> matchers.add(severity.toString()));
+        return matchers;
     }
 
     private static String matcher(Alert alert, String label, String general) {

@@ -33,7 +33,7 @@ final class ShortAnswer {
     private static final Set<String> TIMELINES = Set.of("transitions", "notifications", "attempts");
 
     /** A model passes these back, so they stay whole. */
-    private static final Set<String> HANDLES = Set.of("id", "alert_id", "next_cursor");
+    private static final Set<String> HANDLES = Set.of("id", "alert_id", "led_by", "next_cursor");
 
     private final int entries;
     private final int characters;

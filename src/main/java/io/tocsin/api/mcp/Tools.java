@@ -31,6 +31,8 @@ final class Tools {
                     + " acknowledged_by resolved_at resolved_because suppression")
             .split(" ");
 
+    private static final List<String> LINK_FIELDS = List.of("likely_cause", "led_by", "released_by_guard");
+
     static final List<Tool> ALL = List.of(
             new Tool(
                     "list_alerts",
@@ -38,7 +40,8 @@ final class Tools {
                     "Lists the open alerts, newest first, or past ones with state=resolved. total counts all that match, so"
                             + " filter by severity=critical if there are more than one page. A pending alert has notified"
                             + " nobody yet. stale means that its data is missing, and suppression names the silence or the"
-                            + " cause that holds back its notifications.",
+                            + " cause that holds back its notifications. likely_cause is a guess, and led_by is the id of the alert"
+                            + " that pages in its place, so alerts with the same led_by are one problem.",
                     List.of(
                             text("state", "Any of pending, firing, acknowledged and resolved, separated by commas.")
                                     .byDefault("pending,firing,acknowledged"),
@@ -55,7 +58,8 @@ final class Tools {
                     "why_alert",
                     "Why an alert fired",
                     "Explains an alert: the rules that raised it with their text, the readings that they matched, how it was"
-                            + " routed, what holds it back, and each notification with its result.",
+                            + " routed, what holds it back, the group of alerts that probably have the same fault, and each"
+                            + " notification with its result.",
                     List.of(ALERT_ID),
                     get("/alerts/{alert_id}/why"),
                     without("transitions")),
@@ -184,6 +188,11 @@ final class Tools {
                 if (alert.getValue(field) != null) {
                     summary.put(field, alert.getValue(field));
                 }
+            }
+            if (alert.getValue("incident") instanceof JsonObject incident) {
+                LINK_FIELDS.stream()
+                        .filter(incident::containsKey)
+                        .forEach(field -> summary.put(field, incident.getValue(field)));
             }
             alerts.add(alert.getBoolean("stale") ? summary.put("stale", true) : summary);
         }

@@ -95,6 +95,7 @@ public final class AckCommand extends RemoteCommand {
                 alert,
                 alert.path("unchanged").asBoolean() ? "no change, already acknowledged" : "acknowledged",
                 "by " + Json.text(alert, "acknowledged_by") + (until.isEmpty() ? "" : " until " + until) + only + over);
+        AlertSelection.printCovered(List.of(alert), reply);
         return 0;
     }
 }

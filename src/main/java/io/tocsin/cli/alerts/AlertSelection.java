@@ -170,6 +170,22 @@ final class AlertSelection {
         }
     }
 
+    /** Names the other alerts that acknowledgements have covered, for people. */
+    static void printCovered(List<JsonNode> replies, Reply reply) {
+        if (reply.output().json() || reply.output().quiet()) {
+            return;
+        }
+        List<String> covered = replies.stream()
+                .flatMap(one -> one.path("covers").valueStream())
+                .map(one -> "  also covers " + Json.text(one, "id") + "  " + Json.text(one, "text"))
+                .distinct()
+                .toList();
+        covered.stream().limit(MAX_LISTED).forEach(reply::line);
+        if (covered.size() > MAX_LISTED) {
+            reply.line("  and " + (covered.size() - MAX_LISTED) + " more");
+        }
+    }
+
     private static void printMore(int count, Reply reply) {
         if (count > MAX_LISTED) {
             reply.warn("and " + (count - MAX_LISTED) + " more");
@@ -201,7 +217,9 @@ final class AlertSelection {
                     refusals.add(error.contains(id) ? error : id + ": " + error);
                 }
             }
-            if (response.path("silence").isObject()) {
+            if (response.has("silences")) {
+                response.path("silences").forEach(silences::add);
+            } else if (response.path("silence").isObject()) {
                 silences.add(response.path("silence"));
             }
         }
@@ -221,6 +239,7 @@ final class AlertSelection {
             }
             List<String> ids = action == Action.SILENCE ? Json.texts(silences, "id") : done;
             reply.print(document, ids, () -> reply.styled(summary(reply.ansi(), times)));
+            printCovered(all, reply);
         }
 
         private String summary(AnsiStyle ansi, ServerTimes times) {
@@ -231,7 +250,7 @@ final class AlertSelection {
                             : ansi.amber("⚠️ " + action.done) + " " + done.size() + " of " + alerts);
             if (!silences.isEmpty()) {
                 line.append(" until " + times.minute(Json.text(silences.get(0), "ends_at"))
-                        + "; later alerts are not silenced");
+                        + "; later alerts are not silenced, nor is a rise in severity");
                 silences.forEach(silence -> line.append("  ").append(Json.text(silence, "id")));
             }
             return line.toString();

@@ -45,7 +45,7 @@ public final class SilenceCommand extends CommandGroup {
             name = "add",
             description = {
                 "Silence the alerts that match all MATCHERs, also those that open later.",
-                "With alert ids or a filter such as --node instead, silence only these open alerts."
+                "With alert ids or a filter such as --node instead, silence only these open alerts, unless they get more severe."
             },
             footer = {
                 "",

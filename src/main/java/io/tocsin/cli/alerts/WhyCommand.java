@@ -277,6 +277,7 @@ public final class WhyCommand extends RemoteCommand {
         private static final Set<String> STATES = Set.of("stale", "quiet");
 
         private static final int INDENT = 4;
+        private static final int MAX_FOLLOWERS = 20;
 
         private final AnsiStyle ansi;
         private final int width;
@@ -294,6 +295,7 @@ public final class WhyCommand extends RemoteCommand {
         List<String> lines(JsonNode alert, JsonNode why) {
             headline(alert);
             field("rules", Json.text(why, "rule_hash"));
+            group(alert.path("incident"), why.path("group"));
             why.path("because").forEach(because -> because(alert, because));
             routed(why.path("routed_by"));
             Map<Boolean, List<JsonNode>> states = why.path("suppressed_by")
@@ -311,6 +313,37 @@ public final class WhyCommand extends RemoteCommand {
                 heading("no notifications");
             }
             return List.copyOf(lines);
+        }
+
+        private void group(JsonNode incident, JsonNode group) {
+            List<String> rows = new ArrayList<>();
+            addMember("probably because", group.path("likely_cause"), rows);
+            addMember("grouped with", group.path("leader"), rows);
+            group.path("followers")
+                    .valueStream()
+                    .limit(MAX_FOLLOWERS)
+                    .forEach(one -> addMember("pages for", one, rows));
+            if (group.path("followers").size() > MAX_FOLLOWERS) {
+                rows.add("… and " + (group.path("followers").size() - MAX_FOLLOWERS) + " more; -o json shows all");
+            }
+            if (incident.has("still_failing")) {
+                rows.add("at its end: " + Json.text(incident, "still_failing"));
+            }
+            if (incident.path("released_by_guard").asBoolean()) {
+                rows.add("the guard has released it, as it was held back without a reason");
+            }
+            if (!rows.isEmpty()) {
+                heading("related alerts");
+                rows.forEach(row -> lines.add("    " + row));
+            }
+        }
+
+        private static void addMember(String relation, JsonNode member, List<String> rows) {
+            if (member.isObject()) {
+                String state = Json.text(member, "state");
+                rows.add(Columns.pad(relation, 18) + Json.text(member, "id") + "  " + Json.text(member, "text")
+                        + (state.isEmpty() || state.equals("firing") ? "" : " (" + state + ")"));
+            }
         }
 
         private static JsonNode changesBefore(JsonNode alert) {

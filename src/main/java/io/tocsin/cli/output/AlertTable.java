@@ -46,7 +46,7 @@ public final class AlertTable {
                     age(Json.text(alert, "since")),
                     Json.text(alert, "escalation_level"),
                     message(alert, times));
-            problems.get(i).foldedLine().forEach(line -> table.row("", "", "", "", "", "", "", line));
+            problems.get(i).foldedLines().forEach(line -> table.row("", "", "", "", "", "", "", line));
         }
         if (width == 0 || table.lastWidth(width) >= AlertRows.MIN_MESSAGE_WIDTH) {
             return table.lines(width, ansi, this::coloured);
@@ -56,7 +56,7 @@ public final class AlertTable {
         for (int i = 0; i < alerts.size(); i++) {
             JsonNode alert = alerts.get(i);
             rows.lines(alert).forEach(line -> lines.add(AlertRows.coloured(ansi, alert, line)));
-            problems.get(i).foldedLine().forEach(line -> lines.add(ansi.faint(rows.below(line))));
+            problems.get(i).foldedLines().forEach(line -> lines.add(ansi.faint(rows.below(line))));
         }
         return lines;
     }
@@ -186,6 +186,7 @@ public final class AlertTable {
                 && alert.path("fired_at").isNull();
         return (lapsed ? "lapsed" : Json.text(alert, "state"))
                 + (isSuppressed(alert) ? " (" + suppressed(alert) + ")" : "")
+                + (OpenProblem.isGrouped(alert) && Json.text(alert, "state").equals("firing") ? " (grouped)" : "")
                 + (isTakenByTeams(alert) ? " (acked by teams)" : "")
                 + (alert.path("stale").asBoolean() ? " (stale)" : "")
                 + (alert.path("degraded").asBoolean() ? " (degraded)" : "");

@@ -1,13 +1,17 @@
 package io.tocsin.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tocsin.bus.AlertJson;
+import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Change;
+import io.tocsin.model.EffectsText;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
 import io.tocsin.store.AlertSummary;
 import io.tocsin.store.ProblemFolding;
+import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -79,8 +83,14 @@ public record OpenProblem(JsonNode alert, List<JsonNode> consequences) {
                 severity(alert),
                 Instant.parse(Json.text(alert, "fired_at")),
                 null,
-                new AlertSummary.Handling(null, kind, Json.text(suppression, "id"), null),
+                new AlertSummary.Handling(
+                        null, kind, kind == null ? leaderId(alert) : Json.text(suppression, "id"), null),
                 null);
+    }
+
+    /** The id of the alert that pages in place of one, as the API returns it; null if there is none. */
+    static String leaderId(JsonNode alert) {
+        return alert.path("incident").path("led_by").textValue();
     }
 
     private static Severity severity(JsonNode alert) {
@@ -92,11 +102,59 @@ public record OpenProblem(JsonNode alert, List<JsonNode> consequences) {
         return Json.text(alert, "state").equals("pending");
     }
 
-    /** The line below the alert, {@code └ 3 consequences: disk_usage, 2 node_silent}; none if it has no consequences. */
-    List<String> foldedLine() {
-        boolean silenced =
-                consequences.stream().allMatch(one -> AlertTable.suppressed(one).equals("silenced"));
-        return consequences.isEmpty() ? List.of() : List.of(foldedLine(consequences, consequences.size(), silenced));
+    /** The lines below the alert: its {@link #guesses}, and {@code └ 3 consequences: disk_usage, 2 node_silent} for the other alerts. */
+    List<String> foldedLines() {
+        List<String> lines = new ArrayList<>();
+        guesses().forEach(line -> lines.add("└ " + line));
+        List<JsonNode> others =
+                consequences.stream().filter(one -> !isGrouped(one)).toList();
+        if (!others.isEmpty()) {
+            boolean silenced =
+                    others.stream().allMatch(one -> AlertTable.suppressed(one).equals("silenced"));
+            lines.add(foldedLine(others, others.size(), silenced));
+        }
+        return lines;
+    }
+
+    /**
+     * How the problem probably hangs together: {@code probably because Redis is down} for its likely cause, and {@code probably because of
+     * it: shop fails} for the alerts of its group. Empty if it has neither.
+     */
+    public List<String> guesses() {
+        JsonNode incident = alert.path("incident");
+        JsonNode cause = incident.path("likely_cause");
+        List<String> lines = new ArrayList<>();
+        if (cause.isObject()) {
+            lines.add("probably because " + Json.text(cause, "text"));
+        }
+        List<JsonNode> grouped = consequences.stream()
+                .filter(one -> isGrouped(one) && !one.path("id").equals(cause.path("id")))
+                .toList();
+        if (!grouped.isEmpty()) {
+            Alert first = decoded(alert);
+            List<String> said = grouped.stream()
+                    .map(OpenProblem::decoded)
+                    .sorted(Comparator.comparing(one -> !EffectsText.isAboutAProbe(one)))
+                    .map(one -> EffectsText.of(one, first))
+                    .toList();
+            boolean begins = lines.isEmpty() && !incident.has("released_by_guard") && !incident.has("led_by");
+            lines.add((begins ? "probably because of it: " : "with it: ") + EffectsText.few(said));
+        }
+        return lines;
+    }
+
+    /** What the alert says in a few words, with its node: {@code Redis is down on db-1}. */
+    public String brief() {
+        return EffectsText.of(decoded(alert), null);
+    }
+
+    /** Whether another alert pages in place of one that nothing suppresses. */
+    static boolean isGrouped(JsonNode alert) {
+        return leaderId(alert) != null && !alert.path("suppression").isObject();
+    }
+
+    private static Alert decoded(JsonNode alert) {
+        return AlertJson.decode(new JsonObject(alert.toString()));
     }
 
     /** @param count how many there are, of which only some may be listed */

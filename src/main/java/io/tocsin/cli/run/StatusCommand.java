@@ -57,10 +57,7 @@ public final class StatusCommand extends RemoteCommand {
         status.set("open_alerts", open(api));
         StatusText text = new StatusText(reply.ansi(), terminal.clock().instant(), api.times());
         reply.print(
-                status,
-                List.of(),
-                () -> text.lines(status.set("open_problems", problems(api, status.path("open_alerts"))))
-                        .forEach(reply::styled));
+                status, List.of(), () -> text.lines(withProblems(api, status)).forEach(reply::styled));
         if (isReady && !status.path("rules").isObject()) {
             explainDenial(api, "/api/v1/rules");
         }
@@ -118,12 +115,16 @@ public final class StatusCommand extends RemoteCommand {
         return open;
     }
 
-    /** The same counts for problems; null if they are those of the alerts, or if there are too many alerts to fetch. */
-    private static JsonNode problems(ApiClient api, JsonNode alerts) {
+    /**
+     * Adds the same counts for problems, unless they are those of the alerts, and the guesses about them. Adds nothing if there are too many
+     * alerts to fetch.
+     */
+    private static JsonNode withProblems(ApiClient api, ObjectNode status) {
+        JsonNode alerts = status.path("open_alerts");
         long fired = alerts.valueStream().mapToLong(JsonNode::asLong).sum()
                 - alerts.path("pending").asLong();
         if (fired < 2 && !alerts.has("info") || fired > OpenProblem.MOST_FOLDED) {
-            return null;
+            return status;
         }
         try {
             List<JsonNode> open = ApiOption.alerts(api, "&state=firing,acknowledged", OpenProblem.MOST_FOLDED);
@@ -133,9 +134,13 @@ public final class StatusCommand extends RemoteCommand {
                 String severity = Json.text(problem.alert(), "severity");
                 counts.put(severity, counts.path(severity).asInt() + 1);
             }
-            return problems.size() == open.size() ? null : counts;
+            problems.stream()
+                    .filter(problem -> !problem.guesses().isEmpty())
+                    .map(problem -> problem.brief() + "; " + String.join("; ", problem.guesses()))
+                    .forEach(status.putArray("guesses")::add);
+            return status.set("open_problems", problems.size() == open.size() ? null : counts);
         } catch (Exit unavailable) {
-            return null;
+            return status;
         }
     }
 
@@ -267,6 +272,7 @@ public final class StatusCommand extends RemoteCommand {
     private static final class StatusText {
         private static final int MAX_CLUSTERS = 40;
         private static final int MAX_TARGETS = 20;
+        private static final int MAX_GUESSES = 3;
 
         private final ServerTimes times;
         private final AnsiStyle ansi;
@@ -288,6 +294,7 @@ public final class StatusCommand extends RemoteCommand {
                     status.hasNonNull("open_problems")
                             ? row("problems", alerts(status.path("open_problems")))
                             : row("alerts", alerts(status.path("open_alerts"))));
+            addGuesses(Json.texts(status.path("guesses")));
             lines.add(row("rules", rules(status.path("rules"))));
             addSharing(status.path("rules").path("sharing"));
             MembersText members = new MembersText(ansi, now, status.path("members"));
@@ -309,6 +316,13 @@ public final class StatusCommand extends RemoteCommand {
             addTable(members.lines());
             addTable(clusters(status.path("clusters")));
             return List.copyOf(lines);
+        }
+
+        private void addGuesses(List<String> guesses) {
+            guesses.stream().limit(MAX_GUESSES).forEach(guess -> lines.add(row("", guess)));
+            if (guesses.size() > MAX_GUESSES) {
+                lines.add(row("", "… and " + (guesses.size() - MAX_GUESSES) + " more; ./tocsin alerts shows all"));
+            }
         }
 
         /** Where the shared rules were edited, and what keeps an edit out of force; nothing if they are not shared. */

@@ -74,7 +74,11 @@ class AnswersTest {
                 .isEqualTo(JsonObject.of("what", "resolve", "alert_id", "a-1", "resolved_by", "ann"));
         JsonObject silence = result(answers.give(Answer.SILENCE, "a-1", ANN));
         assertThat(silence.getJsonArray("matchers"))
-                .containsExactly("alertname=\"MemoryIsShort\"", "cluster=\"main\"", "subject=\"n3\"");
+                .containsExactly(
+                        "alertname=\"MemoryIsShort\"",
+                        "cluster=\"main\"",
+                        "subject=\"n3\"",
+                        "severity=~\"info|warning\"");
         assertThat(silence.getString("for")).isEqualTo("2h");
         assertThat(silence.getString("created_by")).isEqualTo("ann");
 
