@@ -5,11 +5,13 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { acknowledge, resolve } from '../alert/alert-actions.js';
 import { countAlerts, filterFromQuery, isChange, labelNames, SEVERITIES } from './alert-filter.js';
+import { coveredNotice } from '../alert/alert-group.js';
 import { byLabelName } from '../alert/alert-labels.js';
 import { alertRow, foldText, headline, rowSize } from './alert-row.js';
 import { actOnSelection, bulkButtons, checkBox, clearSelection, hasSelection, selectionBar, toggle } from './alert-selection.js';
 import { clusterCards } from './cluster-cards.js';
-import { capitalize, formatCount, formatTime, pluralize } from '../format.js';
+import { capitalize, formatCount, formatTime, inLocalTime, pluralize } from '../format.js';
+import { guessText, leaderOf } from './group-text.js';
 import { icon, iconLabel, toneClass } from '../icons.js';
 import { live } from '../live-state.js';
 import { mineButton, myAlerts, onCallNow } from './my-alerts.js';
@@ -43,7 +45,8 @@ function currentSummary() {
     const problems = foldProblems(alerts);
     const counts = countAlerts(problems.map(({ cause }) => cause));
     const labels = [...new Set(alerts.flatMap(labelNames))].sort(byLabelName);
-    summary = { version: live.version, problems, counts, consequences: alerts.length - problems.length, labels };
+    const grouped = problems.flatMap(({ consequences }) => consequences.filter(leaderOf)).length;
+    summary = { version: live.version, problems, counts, grouped, consequences: alerts.length - problems.length - grouped, labels };
   }
   return summary;
 }
@@ -68,7 +71,7 @@ export function view() {
     </section>
     <div class="list-foot">
       ${hidden > 0 ? html`<button class="new-alerts" @click=${unfreeze} @pointerleave=${onPointerLeave}>Show ${pluralize(hidden, 'new alert')}</button>` : nothing}
-      ${selectionBar()}</div></div>`;
+      ${coveredNotice()}${selectionBar()}</div></div>`;
 }
 
 /**
@@ -137,16 +140,16 @@ function problemItems(problem) {
   const { cause, consequences } = problem;
   const open = unfolded.has(cause.id);
   const fold = consequences.length ? { text: foldText(problem), open, toggle: () => toggleFold(cause.id) } : null;
-  return [rowItem(cause, false, fold), ...(open ? consequences : []).map((each) => rowItem(each, true, null))];
+  return [rowItem(cause, false, fold, inLocalTime(guessText(problem))), ...(open ? consequences : []).map((each) => rowItem(each, true, null, ''))];
 }
 
-function rowItem(first, nested, fold) {
+function rowItem(first, nested, fold, guess) {
   const { id } = first;
-  const size = rowSize(first, window.innerWidth, { nested, fold: fold?.text });
+  const size = rowSize(first, window.innerWidth, { nested, fold: fold?.text, guess });
   const onClick = ({ shiftKey }) => toggle(id, shiftKey ? list.items.filter(({ heading }) => !heading).map(({ key }) => key) : []);
   const template = () => {
     const alert = findAlert(id) ?? first;
-    return alertRow(alert, { check: checkBox(`Select: ${headline(alert)}`, [id], onClick), nested, size, fold });
+    return alertRow(alert, { check: checkBox(`Select: ${headline(alert)}`, [id], onClick), nested, size, guess, fold });
   };
   return { key: id, height: size.height, template, fold };
 }
@@ -162,7 +165,7 @@ function groupHeading(name, ids) {
 
 /** The number of open problems by the severity of their cause; a click filters the list. A tile has its colour while one is unhandled. */
 function severityTiles(counts, { severities }) {
-  const { consequences } = currentSummary();
+  const { consequences, grouped } = currentSummary();
   const toggleSeverity = (severity) => {
     const others = severities.filter((each) => each !== severity);
     updateQuery({ severity: (others.length === severities.length ? [...others, severity] : others).join(',') });
@@ -177,6 +180,7 @@ function severityTiles(counts, { severities }) {
       </button>`)}
     <p class="totals">${live.ready ? html`<span>${formatCount(counts.firing)} firing, ${formatCount(counts.acknowledged)} acknowledged</span>
       ${consequences ? html`<span>${pluralize(consequences, 'consequence')}</span>` : nothing}
+      ${grouped ? html`<span>${pluralize(grouped, 'grouped alert')}</span>` : nothing}
       ${live.counts ? html`<span>${pluralize(live.counts.resolved_today, 'alert')} resolved since ${midnight()}</span>` : nothing}` : nothing}</p>
   </div>`;
 }

@@ -4,15 +4,18 @@
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { acknowledge, actionState, canAcknowledge, canResolve, dismissError, resolve, undo } from '../alert/alert-actions.js';
-import { escalatesWhileFlapping, isUnhandled, SEVERITIES, startedAt, isSilenced } from './alert-filter.js';
+import { escalatesWhileFlapping, hasCause, isUnhandled, SEVERITIES, startedAt, isSilenced } from './alert-filter.js';
 import { chipsOf, labelChip } from '../alert/alert-labels.js';
 import { headline, rowText, subjectPart } from '../alert/alert-text.js';
 import { capitalize, formatCountdown, formatDuration, formatNumber, formatTime, humanize, inLocalTime, pluralize } from '../format.js';
 import { icon, toneClass } from '../icons.js';
+import { live } from '../live-state.js';
 import { linkTo } from '../router.js';
 import { serverNow } from '../server-clock.js';
 import { suppressionFlag, suppressionText } from '../silences/silence-actions.js';
 import { sparkline } from '../charts/sparkline.js';
+import { coverage } from '../alert/alert-group.js';
+import { leaderOf } from './group-text.js';
 import { titleLines } from './title-lines.js';
 
 export { headline };
@@ -42,11 +45,12 @@ const CHIPS = { height: 30, character: 7.2, padding: 26, more: 34 };
  * The size of a row in a window of some width.
  * @param {object} alert
  * @param {number} windowWidth
- * @param {{nested: boolean, fold: string}} options whether it is below its cause; the text of the button for its consequences
- * @returns {{height: number, lines: number, chips: string[][], moreChips: string[][]}} pixels, the lines of the message, and
- *   the labels that fit and do not fit
+ * @param {{nested: boolean, fold: string, guess: string}} options whether it is below its cause; the text of the button for its
+ *   consequences; the text about its likely cause and its group
+ * @returns {{height: number, lines: number, guessLines: number, chips: string[][], moreChips: string[][]}} pixels, the lines of the
+ *   message and of the guess, and the labels that fit and do not fit
  */
-export function rowSize(alert, windowWidth, { nested, fold }) {
+export function rowSize(alert, windowWidth, { nested, fold, guess }) {
   const layout = LAYOUTS.find(({ upTo }) => windowWidth <= upTo);
   const width = Math.min(document.documentElement.clientWidth, MAX_WIDTH) - layout.beside - (nested ? INDENT : 0);
   const flags = [alert.suppression && !nested, alert.stale, alert.degraded].filter(Boolean).length;
@@ -54,7 +58,8 @@ export function rowSize(alert, windowWidth, { nested, fold }) {
   const lines = linesOf(alert, narrow ? width : width - flags * FLAG_WIDTH);
   const place = placeOf(alert);
   const whereLines = place ? Math.ceil((place.length * NODE_CHARACTER) / width) : Number(alert.cluster !== 'default' || Boolean(details(alert)));
-  const more = lines - 1 + whereLines - 1 + (narrow && nested && flags ? 1 : 0);
+  const guessLines = guess ? Math.min(MOST_LINES, titleLines(guess, width)) : 0;
+  const more = lines - 1 + guessLines + whereLines - 1 + (narrow && nested && flags ? 1 : 0);
   const all = nested ? [] : chipsOf(alert);
   const chipWidth = (length) => length * CHIPS.character + CHIPS.padding;
   let room = width - CHIPS.more - (fold && !narrow ? chipWidth(fold.length + 2) : 0);
@@ -64,7 +69,7 @@ export function rowSize(alert, windowWidth, { nested, fold }) {
   const least = nested ? layout.nestedHeight : layout.height;
   // severity and buttons need the least height, except in a narrow row, where they have lines of their own
   const height = Math.max(narrow ? 0 : least, least + more * LINE_HEIGHT + chipLines * CHIPS.height);
-  return { height, lines, chips, moreChips: all.slice(chips.length) };
+  return { height, lines, guessLines, chips, moreChips: all.slice(chips.length) };
 }
 
 /** The lines of a title are kept, as each change of one alert lays out all rows again. */
@@ -83,19 +88,19 @@ export function foldText({ cause, consequences, matching }) {
   if (!consequences.length) return '';
   const worst = SEVERITIES.find((severity) => consequences.some((each) => each.severity === severity));
   const worse = SEVERITIES.indexOf(worst) < SEVERITIES.indexOf(cause.severity) && consequences.filter((each) => each.severity === worst).length;
-  return [pluralize(consequences.length, consequences.every(isSilenced) ? 'more alert' : 'consequence'), matching ? `${matching} matching` : worse && `${worse} ${worst}`].filter(Boolean).join(', ');
+  return [pluralize(consequences.length, consequences.every(isSilenced) || consequences.some(leaderOf) ? 'more alert' : 'consequence'), matching ? `${matching} matching` : worse && `${worse} ${worst}`].filter(Boolean).join(', ');
 }
 
 /**
  * The row.
  * @param {object} alert
- * @param {{check: any, nested: boolean, size: object, fold: ?{text: string, open: boolean, toggle: () => void}}} options its
- *   check box; whether it is below its cause; its {@link rowSize}; the button for its consequences
+ * @param {{check: any, nested: boolean, size: object, guess: string, fold: ?{text: string, open: boolean, toggle: () => void}}} options its
+ *   check box; whether it is below its cause; its {@link rowSize}; the text about its group; the button for its consequences
  */
-export function alertRow(alert, { check, nested, size, fold }) {
+export function alertRow(alert, { check, nested, size, guess, fold }) {
   const age = formatDuration(serverNow() - Date.parse(startedAt(alert)));
   const { node, text } = titleOf(alert);
-  const { lines, chips, moreChips } = size;
+  const { lines, guessLines, chips, moreChips } = size;
   const place = placeOf(alert);
   return html`<article class="alert-row ${alertClasses(alert)} ${nested ? 'nested' : ''}">
     ${check}
@@ -104,6 +109,7 @@ export function alertRow(alert, { check, nested, size, fold }) {
       <div class="what"><a class="message lines-${lines}" dir="auto" title=${headline(alert)} href=${linkTo('alert', alert.id)}>${
   node ? html`<bdi>${node}</bdi>: ` : nothing}${text}</a>
         <span class="flags">${alertFlags(alert, !nested)}</span></div>
+      ${guess ? html`<p class="guess lines-${guessLines}" dir="auto">${guess}</p>` : nothing}
       <div class="where">${place ? html`<bdi class="node">${place}</bdi>` : nothing}
         <span class="small">${cluster(alert)}<span class="details">${details(alert)}</span></span></div>
       ${actionError(alert)}
@@ -114,7 +120,7 @@ export function alertRow(alert, { check, nested, size, fold }) {
     </div>
     ${sparkline(alert)}
     <div class="timing"><time datetime=${startedAt(alert)} title=${formatTime(startedAt(alert), serverNow())}>${age} ago</time>
-      <span class="small">${nested && !isSilenced(alert) ? 'consequence' : escalationText(alert)}</span></div>
+      <span class="small">${nested && hasCause(alert) ? 'consequence' : escalationText(alert)}</span></div>
     ${actionButtons(alert)}
   </article>`;
 }
@@ -182,6 +188,7 @@ export function escalationText(alert) {
     return `by ${alert.acknowledged_by ?? 'unknown'}${left}`;
   }
   if (alert.suppression && !escalatesWhileFlapping(alert)) return suppressionText(alert);
+  if (leaderOf(alert) && !alert.next_escalation_at) return live.alerts.has(leaderOf(alert)) ? 'escalates with its group' : 'pages if it lasts';
   const people = [...new Set(alert.incident?.team_acks?.map((ack) => ack.acknowledged_by))].join(', ');
   if (!people) return levelText(alert);
   return alert.incident.escalation_paused ? `paused, acknowledged by ${people}` : `${levelText(alert)}; acknowledged in part by ${people}`;
@@ -208,13 +215,18 @@ export function actionButtons(alert, primary = false, others = nothing) {
   }
   if (state.sending) return html`<div class="actions" role="status"><span class="muted">Sending…</span></div>`;
   return html`<div class="actions">
-    ${canAcknowledge(alert)
-    ? html`<button class="button ${primary ? 'primary' : ''}" data-act="ack" aria-label="Acknowledge: ${headline(alert)}"
-        @click=${() => acknowledge(alert)}>Acknowledge</button>` : nothing}
+    ${canAcknowledge(alert) ? ackButton(alert, primary) : nothing}
     ${others}
     ${canResolve(alert)
     ? html`<button class="button ${primary ? '' : 'text'}" data-act="resolve" aria-label="Resolve: ${headline(alert)}"
         @click=${() => resolve(alert)}>Resolve</button>` : nothing}</div>`;
+}
+
+function ackButton(alert, primary) {
+  const covers = coverage(alert);
+  const label = covers ? `Acknowledge ${covers.count}: ${headline(alert)}. ${covers.text}` : `Acknowledge: ${headline(alert)}`;
+  return html`<button class="button ${primary ? 'primary' : ''} ${covers ? 'of-group' : ''}" data-act="ack" aria-label=${label} title=${covers?.text ?? nothing}
+    @click=${() => acknowledge(alert)}>Acknowledge${covers ? html` <span>${covers.count}</span>` : nothing}</button>`;
 }
 
 /** Why the last action on an alert failed. */

@@ -5,6 +5,7 @@
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { ackDurations, canAcknowledge, canResolve, teamOf } from '../alert/alert-actions.js';
+import { coverage, coveredText } from '../alert/alert-group.js';
 import { countAlerts, isSilenced, SEVERITIES } from './alert-filter.js';
 import { canRespond, mayChange, post } from '../api.js';
 import { capitalize, formatCount, formatTime, inLocalTime, pluralize } from '../format.js';
@@ -18,6 +19,7 @@ import { userName } from '../user-name.js';
 
 /** The server takes this many ids in one request. */
 const IDS_PER_REQUEST = 1000;
+const NAMED_GROUPS = 3;
 
 /** For each action: its words, the alerts that it applies to, what is said of the others, the dialog's fields, the request. */
 const ACTIONS = {
@@ -28,7 +30,7 @@ const ACTIONS = {
   },
   silence: {
     verb: 'Silence', past: 'Silenced', applies: (alert) => !isSilenced(alert) && mayChange('alert', alert), others: 'silenced already',
-    effect: 'Receivers are not notified of them. Later alerts are not silenced.', durations: DURATIONS, duration: '2h',
+    effect: 'Receivers are not notified of them. Later alerts are not silenced, nor is a rise in severity.', durations: DURATIONS, duration: '2h',
     body: (name, note, duration) => ({ created_by: name, comment: note, for: duration }),
   },
   resolve: {
@@ -42,7 +44,7 @@ const ACTIONS = {
 const selected = new Set();
 /** The alert that was selected last, where a range begins. */
 let anchor = null;
-/** @type {{action: object, done: number, failed: {alert_id: string, error: string}[], silences: object[], sending: boolean}|null} */
+/** @type {{action: object, done: number, failed: {alert_id: string, error: string}[], silences: object[], covers: object[], sending: boolean}|null} */
 let outcome = null;
 
 /** Whether an open alert is selected. */
@@ -130,6 +132,7 @@ function confirm(action, alerts, leftOut) {
   return showDialog(`${title}?`, html`
     <p>${counted([...SEVERITIES, 'pending'].map((word) => [counts[word], word]))}${
     nodes.length ? ` on ${nodes.length > 1 ? pluralize(nodes.length, 'node') : nodes[0]}` : ''}. ${action.effect}</p>
+    ${action === ACTIONS.ack ? groupNotes(alerts) : nothing}
     ${others ? html`<p>Left out: ${others}.</p>` : nothing}
     ${action.durations ? html`<div class="silence-form"><label class="field grow">Note
         <input name="note" maxlength="4096" autocomplete="off" placeholder="optional"></label>
@@ -138,20 +141,28 @@ function confirm(action, alerts, leftOut) {
     ${dialogButtons(title)}`);
 }
 
+/** What the acknowledgement does with the groups of some alerts. */
+function groupNotes(alerts) {
+  const notes = alerts.map(coverage).filter(Boolean);
+  return html`${notes.slice(0, NAMED_GROUPS).map(({ text }) => html`<p>${text}</p>`)}
+    ${notes.length > NAMED_GROUPS ? html`<p>The same goes for ${pluralize(notes.length - NAMED_GROUPS, 'more group')}.</p>` : nothing}`;
+}
+
 /** Numbers with their words, without those that are zero: "3 critical, 12 warning". */
 function counted(pairs) {
   return pairs.filter(([n]) => n).map(([n, word]) => `${formatCount(n)} ${word}`).join(', ');
 }
 
 async function send(name, ids, body) {
-  outcome = { action: ACTIONS[name], done: 0, failed: [], silences: [], sending: true };
+  outcome = { action: ACTIONS[name], done: 0, failed: [], silences: [], covers: [], sending: true };
   requestRender();
   for (let from = 0; from < ids.length; from += IDS_PER_REQUEST) {
     try {
-      const { done, results, silence } = await post(`/api/v1/bulk/${name}`, { alert_ids: ids.slice(from, from + IDS_PER_REQUEST), ...body });
+      const { done, results, silences = [] } = await post(`/api/v1/bulk/${name}`, { alert_ids: ids.slice(from, from + IDS_PER_REQUEST), ...body });
       outcome.done += done;
       outcome.failed.push(...results.filter(({ status }) => status !== 200));
-      if (silence) outcome.silences.push(silence);
+      outcome.silences.push(...silences);
+      outcome.covers.push(...results.flatMap(({ covers = [] }) => covers));
     } catch (error) {
       outcome.failed = outcome.failed.concat(ids.slice(from).map((id) => ({ alert_id: id, error: error.message })));
       break;
@@ -174,13 +185,13 @@ async function undoSilences() {
 }
 
 /** What the last action did. The live state tells which of the refused alerts had resolved. */
-function result({ action, done, failed, silences, sending, error }) {
+function result({ action, done, failed, silences, covers, sending, error }) {
   if (sending) return html`<p role="status">Sending…</p>`;
   const open = failed.filter(({ alert_id: id }) => live.alerts.has(id));
   const over = failed.length - open.length;
   return html`<p role="status"><b>${action.past} ${pluralize(done, 'alert')}${
     silences.length ? ` until ${formatTime(silences[0].ends_at, serverNow())}` : ''}.</b>
-    ${over ? `${formatCount(over)} had resolved meanwhile.` : ''}
+    ${coveredText(covers)} ${over ? `${formatCount(over)} had resolved meanwhile.` : ''}
     <span class="tone-crit">${open.length ? `Not ${action.past.toLowerCase()}: ${formatCount(open.length)}. ${
     open.length > 1 ? `The first: ${inLocalTime(open[0].error)}` : capitalize(inLocalTime(open[0].error))}` : ''} ${error}</span>
     ${silences.length ? html`<button class="button" data-act="unsilence" @click=${undoSilences}>Undo</button>` : nothing}</p>`;

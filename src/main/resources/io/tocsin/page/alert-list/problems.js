@@ -1,8 +1,9 @@
 /**
- * Folds alerts into problems, and filters and groups those: pure functions. A problem is an alert with its consequences.
+ * Folds alerts into problems, and filters and groups those: pure functions. A problem is an alert with its consequences and its group.
  * @module
  */
 import { alertMatcher, byUrgency, hasCause, isChange, isSilenced, labelValues, SEVERITIES } from './alert-filter.js';
+import { leaderOf } from './group-text.js';
 
 /** The beginning of a grouping by a label: "label.team". */
 export const LABEL_GROUPING = 'label.';
@@ -12,6 +13,11 @@ const NODE_OUTAGES = ['node_silent', 'node_failure'];
 const WIDE_OUTAGES = ['nodes_silent', 'nodes_unreachable', 'nodes_down', 'quorum_lost'];
 const ONE_OUTAGE_MS = 300_000;
 
+const rank = ({ severity }) => SEVERITIES.indexOf(severity);
+const outage = ({ node, alert_type: type }) => (node ? NODE_OUTAGES : WIDE_OUTAGES).indexOf(type);
+const later = (a, b) => Date.parse(a.fired_at) - Date.parse(b.fired_at);
+const leaderFirst = (a, b) => rank(a) - rank(b) || outage(b) - outage(a) || later(a, b) || (a.id < b.id ? -1 : 1);
+
 /**
  * Finds what stands for each silenced alert, as those have no recorded cause. ProblemFolding.java has the same rules.
  * @param {object[]} alerts open ones
@@ -19,12 +25,8 @@ const ONE_OUTAGE_MS = 300_000;
  */
 function silencedLeaders(alerts) {
   const place = ({ cluster, suppression }, node) => JSON.stringify([cluster, suppression.id, node]);
-  const rank = ({ severity }) => SEVERITIES.indexOf(severity);
-  const outage = ({ node, alert_type: type }) => (node ? NODE_OUTAGES : WIDE_OUTAGES).indexOf(type);
-  const later = (a, b) => Date.parse(a.fired_at) - Date.parse(b.fired_at);
   const places = new Map();
-  const silenced = alerts.filter((alert) => isSilenced(alert) && (alert.node || outage(alert) >= 0))
-    .sort((a, b) => rank(a) - rank(b) || outage(b) - outage(a) || later(a, b) || (a.id < b.id ? -1 : 1));
+  const silenced = alerts.filter((alert) => isSilenced(alert) && (alert.node || outage(alert) >= 0)).sort(leaderFirst);
   for (const alert of silenced) {
     const key = place(alert, alert.node);
     if (!places.has(key)) places.set(key, []);
@@ -41,17 +43,23 @@ function silencedLeaders(alerts) {
 
 /**
  * Puts consequences with their cause, also those of a consequence. One whose cause is pending or not among the alerts is a
- * problem of its own, as nothing else in the list would stand for it. Changes are left out.
+ * problem of its own, as nothing else in the list would stand for it. The alerts of a group are with the one that pages for
+ * them, and stay one problem when that has resolved. Changes are left out.
  * @param {object[]} all
  * @param {?string} root the id of an alert that counts as a cause even if it is a consequence
- * @returns {{cause: object, consequences: object[]}[]} both in the order of urgency, except that the consequences of a
- *   likely cause are in the order of their chain
+ * @returns {{cause: object, consequences: object[]}[]} both in the order of urgency, except that the alerts of a
+ *   group come before their own consequences
  */
 export function foldProblems(all, root = null) {
   const alerts = all.filter((alert) => !isChange(alert) || alert.id === root);
   const causes = new Map(alerts.filter(({ state }) => state !== 'pending').map((alert) => [alert.id, alert]));
   const leaders = silencedLeaders(alerts);
-  const causeOf = (alert) => alert.id !== root && (hasCause(alert) ? causes.get(alert.suppression.id) : leaders.get(alert));
+  const standIns = new Map();
+  for (const alert of alerts.filter((each) => leaderOf(each) && !causes.has(leaderOf(each))).sort(leaderFirst)) {
+    if (standIns.has(leaderOf(alert))) leaders.set(alert, standIns.get(leaderOf(alert)));
+    else standIns.set(leaderOf(alert), alert);
+  }
+  const causeOf = (alert) => alert.id !== root && (causes.get(hasCause(alert) ? alert.suppression.id : leaderOf(alert)) ?? leaders.get(alert));
   const firstCause = (alert) => {
     const chain = new Set();
     let at = alert;
@@ -67,7 +75,7 @@ export function foldProblems(all, root = null) {
   const problems = new Map(sorted.filter((alert, i) => firsts[i] === alert).map((cause) => [cause, { cause, consequences: [] }]));
   sorted.forEach((alert, i) => firsts[i] !== alert && problems.get(firsts[i]).consequences.push(alert));
   const depth = (alert) => (problems.has(alert) ? 0 : 1 + depth(causeOf(alert)));
-  problems.forEach(({ consequences }, cause) => cause.incident?.effects && consequences.sort((a, b) => depth(a) - depth(b)));
+  problems.forEach(({ consequences }) => consequences.some(leaderOf) && consequences.sort((a, b) => depth(a) - depth(b)));
   return [...problems.values()];
 }
 

@@ -5,6 +5,7 @@
  * @module
  */
 import { beforeLogOut, loginRequired, mayChange, post, session } from '../api.js';
+import { confirmCovered } from './alert-group.js';
 import { formatDuration } from '../format.js';
 import { applyAlert } from '../live-state.js';
 import { cachedGet } from '../query-cache.js';
@@ -179,6 +180,7 @@ async function send(command, repeated = false) {
     // such a reply has a team's acknowledgement as if it were the alert's; the live stream brings the alert itself
     if (!alert.acknowledged_for) applyAlert(alert);
     if (action === 'ack') notes.delete(id);
+    confirmCovered(alert);
   } catch (error) {
     // without accounts, a proxy has answered, and no log-in here follows
     if (error.status === 401 && session.accounts && !repeated) {

@@ -27,13 +27,15 @@ export function consequencesOf(alert) {
   const path = alert.fired_at && alert.incident?.consequences.length ? problemsPath(alert) : null;
   const { data } = cachedGet(path, REFRESH_MS);
   const problem = data?.problems.find(({ id }) => id === alert.id);
-  const openIds = new Set(open.map(({ id }) => id));
+  // the open alerts of its group have a panel of their own
+  const grouped = (problem?.consequences ?? []).filter(({ id }) => live.alerts.get(id)?.incident?.led_by === alert.id);
+  const openIds = new Set([...open, ...grouped].map(({ id }) => id));
   const listed = [
     ...open.map((each) => ({ id: each.id, text: rowText(each).text, node: rowText(each).nodeEnd ? null : each.node, from: startedAt(each), until: null })),
     ...(problem?.consequences ?? []).filter(({ id }) => !openIds.has(id)).map(({ id, title, fired_at: from, resolved_at: until }) => (
       { id, text: inLocalTime(title, Date.parse(from) + 60_000), node: null, from, until: until ?? live.resolved.get(id)?.resolved_at ?? null })),
   ];
-  return { listed, more: Math.max(0, (problem?.consequence_count ?? 0) - listed.length), complete: !path || Boolean(data) };
+  return { listed, more: Math.max(0, (problem?.consequence_count ?? 0) - listed.length - grouped.length), complete: !path || Boolean(data) };
 }
 
 function problemsPath({ cluster, node, alert_type: type, fired_at: from, resolved_at: until }) {

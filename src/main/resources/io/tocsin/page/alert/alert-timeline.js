@@ -87,7 +87,9 @@ export function whoKnows(alert, notifications) {
   const receivers = new Map();
   for (const each of notifications) {
     const before = receivers.get(each.receiver);
-    if (!before || (shownState(before) !== 'sent' && each.state !== 'skipped')) receivers.set(each.receiver, each);
+    // an alert of a group may first have waited for its cause, which is no longer the reason
+    const outdated = before?.state === 'skipped' && alert.incident?.led_by;
+    if (!before || outdated || (shownState(before) !== 'sent' && each.state !== 'skipped')) receivers.set(each.receiver, each);
   }
   const line = (word, text) => html`<li class=${toneClass(word)}>${icon(word)}<span>${text}</span></li>`;
   const time = (at) => html` <span class="small">${formatTime(at, serverNow())}</span>`;

@@ -9,6 +9,7 @@ import { consequencesOf, consequencesPanel } from './alert-consequences.js';
 import { escalateButton } from './alert-escalation.js';
 import { hasCause, isSilenced, startedAt } from '../alert-list/alert-filter.js';
 import { mayChange } from '../api.js';
+import { coverage, coveredNotice, followersPanel, groupProperties } from './alert-group.js';
 import { handBackButtons } from './alert-hand-back.js';
 import { chipsOf, labelLink } from './alert-labels.js';
 import { notesOf, notesPanel, previousNote } from './alert-notes.js';
@@ -68,7 +69,7 @@ export function view() {
     ${isExternal(alert) ? source(alert) : charts(alert)}
     <div class="columns">
       <div class="stack"><section class="panel pad" aria-labelledby="knows-title"><h2 id="knows-title">Who knows</h2>
-        ${why.data ? whoKnows(alert, why.data.notifications) : loading}</section>${consequencesPanel(consequences)}${notesPanel(alert)}</div>
+        ${why.data ? whoKnows(alert, why.data.notifications) : loading}</section>${followersPanel(alert)}${consequencesPanel(consequences)}${notesPanel(alert)}</div>
       ${whatToDo(alert)}
     </div>
     <div class="columns">
@@ -79,7 +80,7 @@ export function view() {
         ${why.data ? html`${suppressions(why.data.suppressed_by)}${reasons(alert, why.data)}${routing(alert, why.data.routed_by)}${exceptionOffer(alert)}` : loading}</section>
     </div>
     <div class="columns">${otherOccurrences(alert)}${details(alert)}</div>
-  </article>`;
+  </article><div class="list-foot">${coveredNotice()}</div>`;
 }
 
 /** The alert in the URL: the live one, or that of the history. */
@@ -107,6 +108,7 @@ function header(alert) {
       ${changesBefore(alert).length ? property('Before this', changesBefore(alert).map(({ message, at }, i) => html`${
     i ? ', ' : ''}<bdi>${message}</bdi> at ${formatTime(at, serverNow())}`)) : nothing}
       ${messageWhenFired(alert) ? property('When it fired', messageWhenFired(alert)) : nothing}
+      ${groupProperties(alert)}
       ${status(alert)}
     </dl>
     ${labels(alert)}
@@ -167,6 +169,7 @@ function actions(alert) {
   if (!canAcknowledge(alert) && document.activeElement.name !== 'message') {
     return html`<div class="ack-form">${actionButtons(alert, true, html`${handBackButtons(alert)}${escalateButton(alert)}`)}</div>`;
   }
+  const covers = coverage(alert);
   const { message, duration } = noteFor(alert);
   const write = ({ target }) => {
     notes.set(alert.id, { ...noteFor(alert), [target.name]: target.value });
@@ -184,10 +187,10 @@ function actions(alert) {
     <label class="select-field"><span class="visually-hidden">Duration of the acknowledgement</span>
       <select name="duration">${ackDurations().map(([value, text]) => html`
         <option value=${value} .selected=${value === duration}>${text}</option>`)}</select></label>
-    <div class="actions"><button class="button primary" data-act="ack">Acknowledge</button>
+    <div class="actions"><button class="button primary" data-act="ack">Acknowledge${covers ? ` ${covers.count}` : ''}</button>
       ${handBackButtons(alert)}${escalateButton(alert)}
       ${canResolve(alert) ? html`<button class="button" type="button" data-act="resolve" @click=${() => resolve(alert)}>Resolve</button>` : nothing}</div>
-  </form>`;
+  </form>${covers ? html`<p class="covers">${covers.text}</p>` : nothing}`;
 }
 
 function noteFor({ id }) {
@@ -214,7 +217,7 @@ function silencing(alert) {
   if (alert.state === 'resolved') return nothing;
   if (isSilenced(alert)) return silencedNotice(key, alert);
   const node = alert.node ? [[`all of ${alert.node}`, [equal('cluster', alert.cluster), equal('node', alert.node)]]] : [];
-  return mayChange('alert', alert) ? silenceForm(key, [['this alert', matchersOf(alert)], ...node]) : nothing;
+  return mayChange('alert', alert) ? silenceForm(key, [[alert.severity === 'critical' ? 'this alert' : 'this alert, unless it gets worse', matchersOf(alert)], ...node]) : nothing;
 }
 
 /** The last hour of the alert's windows and totals, and of its reading. The limit of a window is none of its readings. */

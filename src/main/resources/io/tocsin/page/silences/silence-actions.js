@@ -30,9 +30,11 @@ export function equal(name, value) {
   return `${name}=${JSON.stringify(String(value))}`;
 }
 
-/** The matchers of one alert. Its own labels hide the general ones of the same name. */
-export function matchersOf({ labels = {}, alert_type: type, cluster, subject }) {
-  return [equal('alertname', labels.alertname ?? type), equal('cluster', labels.cluster ?? cluster), equal('subject', labels.subject ?? subject)];
+/** The matchers of one alert, up to its present severity as in ShownSeverity.java. Its own labels hide the general ones of the same name. */
+export function matchersOf({ labels = {}, node_labels: ofNodes, alert_type: type, cluster, subject, severity }) {
+  const name = [labels, ...(ofNodes ?? [])].some((each) => Object.hasOwn(each, 'severity')) ? '__severity__' : 'severity';
+  const upTo = { info: [equal(name, 'info')], warning: [`${name}=~"info|warning"`] }[severity] ?? [];
+  return [equal('alertname', labels.alertname ?? type), equal('cluster', labels.cluster ?? cluster), equal('subject', labels.subject ?? subject), ...upTo];
 }
 
 /** What suppresses an alert: "silenced by ann until 16:00:00"; null if nothing does. */

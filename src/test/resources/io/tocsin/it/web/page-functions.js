@@ -1,7 +1,7 @@
 // The cases of PageFunctionCases. The browser's time zone is Europe/Berlin. Returns [{name, actual, expected}] as JSON.
 async (assets) => {
-  const [filter, format, router, state, row, series, runbook, problems, words] = await Promise.all(
-    ['alert-filter', 'format', 'router', 'live-state', 'alert-row', 'alert-series', 'alert-runbook', 'problems', 'alert-text'].map((name) => import(`${assets}${name}.js`)));
+  const [filter, format, router, state, row, series, runbook, problems, words, groupText, silenceActions] = await Promise.all(
+    ['alert-filter', 'format', 'router', 'live-state', 'alert-row', 'alert-series', 'alert-runbook', 'problems', 'alert-text', 'group-text', 'silence-actions'].map((name) => import(`${assets}${name}.js`)));
   const cases = [];
   const check = (name, actual, expected) => cases.push({ name, actual: JSON.stringify(actual), expected: JSON.stringify(expected) });
   const alert = (id, fields = {}) => ({
@@ -54,8 +54,21 @@ async (assets) => {
   const shown = (all) => all.map((each) => `${each.cause.id}(${ids(each.consequences)})`).join(' ');
   const nested = (...all) => shown(problems.foldProblems(all));
   check('consequences are below their first cause', nested(alert('c', causedBy('b')), alert('x'), alert('a'), alert('b', causedBy('a'))), 'a(b c) x()');
-  check('the chain of a likely cause is in its order',
-    nested(alert('a', causedBy('b')), alert('b', causedBy('c')), alert('c', causedBy('d')), alert('d', { incident: { effects: ['c'] } })), 'd(c b a)');
+  const ledBy = (id) => ({ incident: { led_by: id } });
+  check('an alert of a group comes before its own consequences',
+    nested(alert('a', causedBy('b')), alert('b', causedBy('c')), alert('c', ledBy('d')), alert('d')), 'd(c b a)');
+  check('a group stays one problem when its leader has resolved', nested(alert('b', ledBy('gone')), alert('a', ledBy('gone')), alert('c', ledBy('other'))), 'a(b) c()');
+  const guess = (...all) => groupText.guessText(problems.foldProblems(all)[0]);
+  const site = (node, fields) => alert(node, { node, alert_type: 'component_unhealthy', ...fields });
+  const redis = (fields) => alert('redis', { message: 'Redis is down, or refuses its exporter', ...fields });
+  check('a row names the sites first', guess(alert('disk'), redis(ledBy('disk')), ...['s1', 's2', 's3'].map((node) => site(node, ledBy('disk')))),
+    'Probably because of it: s1 fails, s2 fails, s3 fails, and 1 more');
+  check('a site that leads its cause names it once',
+    guess(site('shop', { incident: { likely_cause: { id: 'redis', text: 'Redis is down on n1' } } }), redis(ledBy('shop')), site('wiki', ledBy('shop'))),
+    'Probably because Redis is down on n1. With it: wiki fails');
+  check('a silence covers the severity that was shown',
+    [{ severity: 'info' }, {}, { labels: { severity: 'minor' } }, { severity: 'critical' }].map((fields) => silenceActions.matchersOf(alert('a', fields)).slice(3)),
+    [['severity="info"'], ['severity=~"info|warning"'], ['__severity__=~"info|warning"'], []]);
   check('a consequence without its cause stands alone', nested(alert('c', causedBy('gone'))), 'c()');
   check('a change is no problem, unless an exception has raised it',
     nested(...['info', 'warning'].map((severity) => alert(severity, { severity, context: { is_change: true } }))), 'warning()');
