@@ -5,8 +5,11 @@ import io.tocsin.model.Incident;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.Acknowledgement;
 import io.tocsin.night.Transcript.History;
+import io.tocsin.night.Transcript.Sight;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -14,13 +17,87 @@ import java.util.stream.Collectors;
 final class Acknowledgements {
     private final Manual manual;
 
+    private final Shown shown;
+    private final Map<List<Object>, Boolean> covered = new HashMap<>();
+
     Acknowledgements(Manual manual) {
         this.manual = manual;
+        this.shown = manual.shown;
     }
 
-    /** Whether somebody may have stopped the calls for an alert, by answering it or its cause. */
+    /** Whether somebody may have stopped the calls for an alert, by a response to it, to its cause, or to a message that has shown it. */
     boolean mayCover(History alert, int at) {
-        return mayBeAnswered(alert, at) || mayBePaused(alert, at);
+        return covered.computeIfAbsent(
+                List.of(alert, at),
+                any -> mayBeAnswered(alert, at)
+                        || mayBePaused(alert, at)
+                        || mayBeSilencedWithServers(alert, at)
+                        || mayBeAnsweredInItsGroup(alert, at));
+    }
+
+    /** The button on a message about several servers also covers their return. */
+    boolean mayBeSilencedWithServers(History alert, int at) {
+        return manual.transcript.pressedSilences.stream()
+                .filter(pressed -> Manual.standsForServers(pressed.alert()))
+                .anyMatch(pressed -> manual.causes(alert, at).stream().anyMatch(cause -> pressed.matches(cause, at))
+                        && isTakenOn(
+                                Sight.ofApi(pressed.silence().span().from()),
+                                List.of(pressed.alert()),
+                                pressed.alert(),
+                                alert,
+                                at));
+    }
+
+    /** Whether a response to an alert about several servers includes one of its consequences. */
+    private boolean isTakenOn(Sight sight, List<History> answered, History cause, History alert, int at) {
+        return !alert.isCritical(at)
+                || Exemptions.withStandIns(manual, alert, at).stream()
+                        .anyMatch(one -> shown.wasShown(sight, answered, one)
+                                || mayRespondFor(sight, one) && shown.isRestOfWave(sight, answered, cause, one, at));
+    }
+
+    private boolean mayRespondFor(Sight sight, History alert) {
+        return sight.team() == null
+                || alert.node() == null
+                || manual.night.targets(alert.node(), alert.firedAt).stream()
+                        .anyMatch(labels -> sight.team().equals(labels.get("team")));
+    }
+
+    /** An acknowledgement covers the other alerts of a chain that were shown and go to the same people, a consequence only until the repair. */
+    private boolean mayBeAnsweredInItsGroup(History alert, int at) {
+        for (Acknowledgement ack : manual.transcript.acknowledgements) {
+            History answered = ack.alert();
+            if (!ack.span().contains(at) && ack.span().from() != at) {
+                continue;
+            }
+            for (History one : Exemptions.withStandIns(manual, alert, at)) {
+                if (manual.mayShareAFault(answered, one)
+                        && !manual.mayCause(answered, one)
+                        && !outlasts(one, answered, at)
+                        && shown.wasShown(ack.sight(), answered(ack), one)
+                        && goesToTheSamePeople(one, ack, at)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean outlasts(History alert, History cause, int at) {
+        return cause.endedAt <= at
+                && !Exemptions.waitsAfter(manual, cause, alert, at)
+                && Chains.liesBelow(manual.night, cause, alert)
+                && !Chains.liesBelow(manual.night, alert, cause);
+    }
+
+    private boolean goesToTheSamePeople(History alert, Acknowledgement ack, int at) {
+        return manual.moments(ack.span().from(), at).stream().anyMatch(then -> {
+            Set<String> people = manual.withConsequences(ack.alert(), then).stream()
+                    .flatMap(one -> manual.standing(one, then).possibleRoutes().stream())
+                    .flatMap(route -> route.names().stream())
+                    .collect(Collectors.toSet());
+            return manual.standing(alert, then).routes().stream().allMatch(route -> people.containsAll(route.names()));
+        });
     }
 
     /** A cause with the default routing pauses while the teams of all its critical consequences have acknowledged. */
@@ -31,7 +108,7 @@ final class Acknowledgements {
                 && manual.standing(cause, at).routes().stream()
                         .allMatch(route -> route.receivers().contains("slack"))
                 && manual.withConsequences(cause, at).stream()
-                        .filter(other -> other != cause && other.isCritical(at) && isConsequence(other, at))
+                        .filter(other -> other != cause && other.isCritical(at) && wasNamed(other, cause, at))
                         .filter(other -> manual.standing(other, at).routes().stream()
                                 .anyMatch(route -> !route.names().isEmpty()))
                         .allMatch(other -> mayBeAnswered(other, at));
@@ -53,10 +130,15 @@ final class Acknowledgements {
     }
 
     private boolean mayCover(Acknowledgement ack, History answered, History alert, int at) {
+        if (alert.isCritical(at) && !answered.isCritical(ack.sight().given())) {
+            return false;
+        }
         return answered == alert && mayBeForAll(ack, answered)
                 || answered.isOpen(at)
                         && manual.mayCause(answered, alert)
-                        && (mayBeForAll(ack, answered) || isOnRouteSince(ack, alert, at));
+                        && (mayBeForAll(ack, answered) || isOnRouteSince(ack, alert, at))
+                        && (!Manual.standsForServers(answered)
+                                || isTakenOn(ack.sight(), answered(ack), answered, alert, at));
     }
 
     /** An acknowledgement, and the same by each colleague from whom the alert has been passed to its person. */
@@ -69,7 +151,8 @@ final class Acknowledgements {
                     && (pass.alert() == answered || manual.mayCause(answered, pass.alert()))
                     && all.stream()
                             .anyMatch(one -> Installation.person(one.receiver()).equals(pass.to()))) {
-                all.add(new Acknowledgement(new Span(pass.at(), ack.span().until()), ack.alert(), pass.by()));
+                Span span = new Span(pass.at(), ack.span().until());
+                all.add(new Acknowledgement(span, ack.alert(), pass.by(), span.until(), ack.sight()));
             }
         }
         return all;
@@ -80,9 +163,11 @@ final class Acknowledgements {
         for (Acknowledgement ack : manual.transcript.acknowledgements) {
             int given = ack.span().from();
             if (ack.alert() == called
+                    && ack.sight().team() == null
                     && given < at
                     && at < ack.sureUntil()
                     && !isOutdated(ack, concerned, at)
+                    && !hasOutlastedACause(ack, at)
                     && isFirst(ack)) {
                 if (manual.isOn(knownRoutes(called, given), ack.receiver())
                         || concerned != called
@@ -123,6 +208,19 @@ final class Acknowledgements {
                         && other.span().contains(ack.span().from()));
     }
 
+    /** An alert pages again if it outlasts a cause that has taken over its message or its incident, as that was called resolved. */
+    private boolean hasOutlastedACause(Acknowledgement ack, int at) {
+        return manual.transcript.messages.stream()
+                .filter(end -> end.change() == ChangeKind.RESOLVED
+                        && ack.span().from() <= end.decidedAt()
+                        && end.decidedAt() <= at)
+                .anyMatch(end -> manual.mayCause(end.alert(), ack.alert())
+                        && (Incident.of(end.sent().alert())
+                                        .continues()
+                                        .contains(ack.alert().first.id())
+                                || Installation.isPager(end.receiver())));
+    }
+
     /** An acknowledgement does not count for what has got worse since, or flaps and has returned after a long calm. */
     private static boolean isOutdated(Acknowledgement ack, History concerned, int at) {
         return List.of(ack.alert(), concerned).stream()
@@ -150,9 +248,10 @@ final class Acknowledgements {
     /** False only for someone who is on the route of an affected team, and not on the alert's own. */
     private boolean mayBeForAll(Acknowledgement ack, History answered) {
         int given = ack.span().from();
-        return mayBeOnRoute(ack, answered, given)
+        return ack.sight().team() != null
+                || mayBeOnRoute(ack, answered, given)
                 || manual.withConsequences(answered, given).stream()
-                        .filter(other -> other.isCritical(given) && isConsequence(other, given))
+                        .filter(other -> other.isCritical(given) && wasNamed(other, answered, given))
                         .noneMatch(other -> manual.isOn(teamRoutes(answered, other, given), ack.receiver()));
     }
 
@@ -163,8 +262,14 @@ final class Acknowledgements {
                 : manual.standing(consequence, at).routes();
     }
 
-    private static boolean isConsequence(History alert, int at) {
-        return alert.at(at).suppression() != null && alert.at(at).suppression().isByAlert();
+    /** Whether the latest message about a cause names one of its consequences. */
+    private boolean wasNamed(History alert, History cause, int at) {
+        return alert != cause
+                && manual.transcript.messages.stream()
+                        .filter(one -> one.alert() == cause && one.at() <= at)
+                        .reduce((earlier, later) -> later)
+                        .filter(message -> shown.names(message, alert))
+                        .isPresent();
     }
 
     private boolean isOnRouteSince(Acknowledgement ack, History alert, int at) {

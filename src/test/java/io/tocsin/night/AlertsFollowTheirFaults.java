@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * Each alert waits for its own hold, also when its problem returns or an exception sets the hold. It does not resolve while its fault
- * lasts, as it might when a degraded array leaves the exporter's page.
+ * lasts, as it might when a degraded array leaves the exporter's page. Nobody can resolve an outage while checks find its servers down.
  */
 final class AlertsFollowTheirFaults implements Invariant {
     @Override
@@ -28,6 +28,25 @@ final class AlertsFollowTheirFaults implements Invariant {
                 }
             }
         }
-        return Optional.empty();
+        return manual.transcript.resolvedByHand.stream()
+                .filter(outage -> isFoundDown(manual, outage))
+                .findFirst()
+                .map(outage -> Violation.missing(
+                        "an outage is resolved against its readings",
+                        outage + " is resolved",
+                        null,
+                        new Span(outage.endedAt, outage.endedAt)));
+    }
+
+    /** After a restart, no check is fresh until the next scrape. */
+    private static boolean isFoundDown(Manual manual, History outage) {
+        int at = outage.endedAt;
+        return manual.night.all(Event.Restart.class).stream()
+                        .noneMatch(restart -> new Span(at - Scrapes.INTERVAL, at + 1)
+                                .contains(restart.span().from()))
+                && outage.at(at - 1).namedNodes().stream()
+                                .filter(node -> manual.night.isDead(node, at))
+                                .count()
+                        >= Manual.FEWEST_OF_AN_OUTAGE;
     }
 }

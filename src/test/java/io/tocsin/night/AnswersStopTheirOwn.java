@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An acknowledgement stops what it covers and nothing else: nothing that it covers escalates, and the steps of every other
@@ -16,8 +17,13 @@ import java.util.Set;
  */
 final class AnswersStopTheirOwn implements Invariant {
     @Override
+    public boolean appliesTo(Night night) {
+        return night.hasPlainReceivers();
+    }
+
+    @Override
     public Optional<Violation> check(Manual manual) {
-        Acknowledgements acknowledgements = new Acknowledgements(manual);
+        Acknowledgements acknowledgements = manual.responses;
         return manual.transcript.messages.stream()
                 .filter(call -> call.change() == ChangeKind.ESCALATED && isCovered(manual, acknowledgements, call))
                 .map(call -> Violation.unwanted("an acknowledged alert escalates", call))
@@ -42,11 +48,19 @@ final class AnswersStopTheirOwn implements Invariant {
         Map<Route, Integer> runningSince = Map.of();
         History alert = null;
         Map<History, List<Object>> causes = Map.of();
+        Map<List<Object>, Span> owed = new HashMap<>();
         for (int at : manual.moments(problem.span().from(), problem.span().until())) {
             for (Map.Entry<Route, Integer> route : runningSince.entrySet()) {
                 for (Row.Step step : route.getKey().steps()) {
                     for (String name : step.to()) {
+                        // a call can only move the next one further away, so nothing is missed before that is due
+                        List<Object> call = List.of(alert, step, name, route.getValue());
+                        if (owed.containsKey(call) && owed.get(call).until() >= at
+                                || at < route.getValue() + step.after()) {
+                            continue;
+                        }
                         Span due = due(manual, alert, step, name, route.getValue(), at);
+                        owed.put(call, due == null ? new Span(at, Span.NEVER) : due);
                         if (due != null && due.until() < at) {
                             String text = problem.name() + ", and " + name + " is not called by \"" + step + "\"";
                             return Optional.of(Violation.missing("a step is missed", text, name, due));
@@ -56,7 +70,7 @@ final class AnswersStopTheirOwn implements Invariant {
             }
             History now = problem.alert(manual.transcript, at);
             Map<History, List<Object>> causesNow = new HashMap<>();
-            for (History cause : now == null ? List.<History>of() : manual.causes(now, at)) {
+            for (History cause : now == null ? List.<History>of() : mayEscalateFor(manual, now, at)) {
                 Manual.Standing standing = manual.standing(cause, at);
                 causesNow.put(cause, List.of(standing.possibleRoutes(), standing.possiblySilenced()));
             }
@@ -76,10 +90,20 @@ final class AnswersStopTheirOwn implements Invariant {
         return Optional.empty();
     }
 
+    /** The causes of an alert, and the others of its group, also while it waits after their repair. */
+    private static List<History> mayEscalateFor(Manual manual, History alert, int at) {
+        return Stream.concat(
+                        manual.causes(alert, at).stream(),
+                        manual.transcript.alerts.values().stream()
+                                .filter(other -> other.isOpen(at) && manual.mayShareAFault(other, alert)
+                                        || Exemptions.waitsAfter(manual, other, alert, at)))
+                .toList();
+    }
+
     /** An alert that flaps, or whose cause does, is left to {@link ReturningProblemsEscalate}. */
     private static boolean escalates(
             Manual manual, Acknowledgements acknowledgements, History alert, Set<History> causes, int at) {
-        return !ProblemsReachTheirRoute.isQuiet(manual, alert, at)
+        return !Exemptions.apply(manual, alert, at)
                 && !acknowledgements.mayCover(alert, at)
                 && !alert.flaps(at)
                 && causes.stream().noneMatch(cause -> cause.flaps(at));
@@ -87,7 +111,7 @@ final class AnswersStopTheirOwn implements Invariant {
 
     /** When the next call of a step to a name is due; null if none is. */
     private static Span due(Manual manual, History alert, Row.Step step, String name, int since, int at) {
-        if (at < since + step.after() || !manual.isAlwaysStaffed(name)) {
+        if (!manual.isAlwaysStaffed(name)) {
             return null;
         }
         List<History> episode = manual.episodes.of(alert);
@@ -96,9 +120,11 @@ final class AnswersStopTheirOwn implements Invariant {
         for (Message call : manual.transcript.messages) {
             if (call.at() < at
                     && call.calls()
-                    && manual.mayBeStep(call, alert, step)
+                    && (episode.contains(call.alert())
+                            || manual.mayCause(call.alert(), alert)
+                            || manual.mayShareAFault(call.alert(), alert) && call.alert().endedAt > alert.firedAt)
                     && manual.wentTo(call, name)
-                    && (episode.contains(call.alert()) || manual.mayCause(call.alert(), alert))) {
+                    && manual.mayBeStep(call, alert, step)) {
                 last = call.at();
                 asCause = !episode.contains(call.alert());
             }
@@ -113,6 +139,6 @@ final class AnswersStopTheirOwn implements Invariant {
         int every = asCause ? Math.max(2 * step.every(), ofCause) : step.every();
         int first = nextOfQuorum && !manual.causes(alert, since).isEmpty() ? ofCause : step.after();
         int from = last < 0 ? since + first : Math.max(last + every, since + Math.max(step.after(), every));
-        return new Span(Math.max(since, last + 1), from + ProblemsReachTheirRoute.PATIENCE);
+        return new Span(Math.max(since, last + 1), from + ThreePromises.PATIENCE);
     }
 }

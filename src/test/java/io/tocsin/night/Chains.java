@@ -1,8 +1,12 @@
 package io.tocsin.night;
 
+import io.tocsin.model.Alert;
+import io.tocsin.night.Transcript.History;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -36,10 +40,12 @@ final class Chains {
     private final List<String> nodes;
     private final List<Event> events;
 
-    private Chains(Night plain) {
+    private Chains(Night plain, int servers) {
         random = new SplittableRandom(~plain.seed());
+
         nodes = plain.installation().nodes().stream()
                 .map(Installation.Node::name)
+                .limit(servers)
                 .toList();
         events = new ArrayList<>(plain.events());
         // a server has one disk, so that a problem finds its alert by type
@@ -47,8 +53,12 @@ final class Chains {
     }
 
     static Night night(long seed) {
-        Night plain = NightGenerator.night(seed);
-        Chains chains = new Chains(plain);
+        return addTo(NightGenerator.night(seed), Integer.MAX_VALUE);
+    }
+
+    /** @param servers so many of the first ones take part */
+    static Night addTo(Night plain, int servers) {
+        Chains chains = new Chains(plain, servers);
         chains.addDependencies();
         List<Event.Outage> outages = plain.all(Event.Outage.class);
         int begin = outages.isEmpty() || chains.chance(50)
@@ -57,7 +67,46 @@ final class Chains {
         chains.addFaults(begin);
         chains.addResponses(begin);
         chains.events.sort(Comparator.comparing(event -> event.span().from()));
-        return new Night(seed, plain.installation(), List.copyOf(chains.events));
+        return new Night(plain.seed(), plain.installation(), List.copyOf(chains.events));
+    }
+
+    /** Whether an alert says that a label {@code depends_on} is wrong. Nobody corrects that at night, so its messages are left out. */
+    static boolean isAboutALabel(Alert alert) {
+        return alert.alertType().equals("depends_on_label");
+    }
+
+    /** Whether an alert is about a layer, or about the loss of a machine or a site. */
+    static boolean mayBeLink(History alert) {
+        return Layer.of(alert.type()) != null
+                || alert.type().startsWith("node")
+                || alert.type().equals("quorum_lost");
+    }
+
+    /** Whether the fault of one alert can break what another one is about. */
+    static boolean liesBelow(Night night, History cause, History alert) {
+        Layer lower = Layer.of(cause.type());
+        Layer upper = Layer.of(alert.type());
+        if (cause.node() == null || alert.node() == null) {
+            return false;
+        }
+        if (cause.node().equals(alert.node())) {
+            return lower != null
+                    && upper != null
+                    && lower.compareTo(upper) < 0
+                    && (lower == Layer.DISK || upper.compareTo(Layer.PROXY) >= 0);
+        }
+        boolean isWork =
+                upper == null ? night.installation().node(alert.node()).isSite() : upper.compareTo(Layer.PROXY) >= 0;
+        return isWork && upstream(night, alert.node(), new HashSet<>()).contains(cause.node());
+    }
+
+    private static Set<String> upstream(Night night, String node, Set<String> found) {
+        for (Event.DependsOn label : night.all(Event.DependsOn.class)) {
+            if (label.node().equals(node)) {
+                label.upstream().stream().filter(found::add).forEach(next -> upstream(night, next, found));
+            }
+        }
+        return found;
     }
 
     /** Chance makes chains and circles, and now and then a name is mistyped. */

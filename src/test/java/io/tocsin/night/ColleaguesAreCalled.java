@@ -7,6 +7,11 @@ import java.util.Optional;
 /** Whoever is asked to take an alert over gets an escalation, also if the alert was acknowledged. */
 final class ColleaguesAreCalled implements Invariant {
     @Override
+    public boolean appliesTo(Night night) {
+        return !night.hasPhoneTroubles();
+    }
+
+    @Override
     public Optional<Violation> check(Manual manual) {
         return manual.transcript.passedOn.stream()
                 .filter(request -> manual.transcript.planned.stream()

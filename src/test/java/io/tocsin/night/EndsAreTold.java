@@ -18,7 +18,7 @@ final class EndsAreTold implements Invariant {
     public Optional<Violation> check(Manual manual) {
         int end = manual.night.end();
         for (History alert : manual.transcript.alerts.values()) {
-            if (alert.isOpen(end) && !lastsAllNight(alert)) {
+            if (alert.isOpen(end) && !Chains.isAboutALabel(alert.first)) {
                 return Optional.of(Violation.missing(
                         "an alert stays open", alert + " is open", null, new Span(alert.firedAt, end)));
             }
@@ -27,7 +27,6 @@ final class EndsAreTold implements Invariant {
         for (int i = 0; i < messages.size(); i++) {
             Message call = messages.get(i);
             if (call.calls()
-                    && !lastsAllNight(call.alert())
                     && !Installation.isPager(call.receiver())
                     && !isSpared(manual, call)
                     && manual.transcript.refusals.stream().noneMatch(refused -> ends(manual, refused, call))
@@ -38,11 +37,6 @@ final class EndsAreTold implements Invariant {
             }
         }
         return Optional.empty();
-    }
-
-    /** Nobody corrects a label at night. */
-    private static boolean lastsAllNight(History alert) {
-        return alert.type().equals("depends_on_label");
     }
 
     private static boolean isSpared(Manual manual, Message call) {
@@ -77,6 +71,6 @@ final class EndsAreTold implements Invariant {
                 && later.receiver().equals(call.receiver())
                 && (later.thread().equals(call.thread())
                         || manual.mayCause(later.alert(), call.alert())
-                        || new Guesses(manual).mayCause(later.alert(), call.alert()));
+                        || manual.mayShareAFault(later.alert(), call.alert()) && later.at() >= call.alert().endedAt);
     }
 }

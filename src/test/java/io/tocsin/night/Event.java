@@ -143,6 +143,15 @@ sealed interface Event {
     record Answer(Span span, int choice, int lasts) implements Event {}
 
     /**
+     * Somebody presses a button in a message that they have got.
+     *
+     * @param silences whether it is the button that silences for two hours; otherwise it acknowledges
+     * @param choice picks one of the messages that wait for an answer
+     * @param late the seconds for which the press has been under way, as when ntfy has kept it
+     */
+    record Press(Span span, boolean silences, int choice, int late) implements Event {}
+
+    /**
      * Somebody acknowledges an old message about a critical problem, whose alert has resolved since.
      *
      * @param choice picks one of those messages

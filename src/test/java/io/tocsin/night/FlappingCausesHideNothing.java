@@ -21,6 +21,11 @@ final class FlappingCausesHideNothing implements Invariant {
     private static final int PROMETHEUS_LAG = MINUTE;
 
     @Override
+    public boolean appliesTo(Night night) {
+        return night.hasPlainReceivers();
+    }
+
+    @Override
     public Optional<Violation> check(Manual manual) {
         return manual.transcript.alerts.values().stream()
                 .flatMap(alert -> hidden(manual, alert).or(() -> tooEarly(manual, alert)).stream())
@@ -112,8 +117,13 @@ final class FlappingCausesHideNothing implements Invariant {
 
     private static boolean wasTold(Manual manual, String name, History alert, int at) {
         return manual.transcript.messages.stream()
-                .anyMatch(
-                        call -> call.alert() == alert && call.at() <= at && call.calls() && manual.wentTo(call, name));
+                .anyMatch(call -> call.at() <= at
+                        && manual.wentTo(call, name)
+                        && (call.alert() == alert
+                                        && (call.calls() || call.sent().isQuiet())
+                                || manual.mayShareAFault(call.alert(), alert)
+                                        && !manual.mayCause(call.alert(), alert)
+                                        && manual.shown.names(call, alert)));
     }
 
     /** The first message about a consequence must not come while its cause is bad, nor for one of Prometheus in the next minute. */

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * What is configured when a night begins.
@@ -25,7 +24,7 @@ record Installation(
     /** A chat that several teams use. */
     static final String NOC = "noc";
 
-    private static final Pattern METHOD = Pattern.compile("[-/](phone|call|ownpager|sms|push)$");
+    private static final Set<String> METHODS = Set.of("phone", "call", "ownpager", "sms", "push");
 
     /**
      * A scraped server.
@@ -33,7 +32,16 @@ record Installation(
      * @param place its switch
      * @param appTeam the team of a second exporter, which has no other labels; null without one
      */
-    record Node(String name, String team, String env, String place, String appTeam) {}
+    record Node(String name, String team, String env, String place, String appTeam) {
+        /** A web site that is only probed. */
+        static Node site(String name, String team) {
+            return new Node(name, team, "prod", "nowhere", null);
+        }
+
+        boolean isSite() {
+            return place.equals("nowhere");
+        }
+    }
 
     /** A maintenance window. */
     record Window(Span span, List<Match> matchers) {}
@@ -70,7 +78,8 @@ record Installation(
 
     /** The person of a contact method; any other receiver is its own. */
     static String person(String receiver) {
-        return METHOD.matcher(receiver).replaceFirst("");
+        int end = Math.max(receiver.lastIndexOf('-'), receiver.lastIndexOf('/'));
+        return end > 0 && METHODS.contains(receiver.substring(end + 1)) ? receiver.substring(0, end) : receiver;
     }
 
     static boolean isPager(String receiver) {

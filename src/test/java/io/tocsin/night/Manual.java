@@ -3,6 +3,7 @@ package io.tocsin.night;
 import static io.tocsin.night.Span.MINUTE;
 
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.NotificationState;
 import io.tocsin.night.Transcript.History;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,6 +47,8 @@ final class Manual {
     final List<Event.Firing> firings;
     final Episodes episodes;
     final Readings readings;
+    final Shown shown = new Shown(this);
+    final Acknowledgements responses = new Acknowledgements(this);
     final DaysOffManual daysOff;
     private final Map<String, List<String>> rotas;
     private final List<Event.Silence> silences;
@@ -55,9 +58,17 @@ final class Manual {
     /** The seconds at which anything changes. */
     private final TreeSet<Integer> changes = new TreeSet<>();
 
+    /** Those at which the routes or the silences of an alert may change, if its severity stays. */
+    private final TreeSet<Integer> routingChanges;
+
+    private final Map<List<Object>, List<Map<String, String>>> nodeLabels = new HashMap<>();
+    private final Map<History, Map<Integer, Set<List<String>>>> nodeSets = new HashMap<>();
     private final Map<History, Set<History>> consequences = new HashMap<>();
+    private final Map<History, List<History>> causes = new HashMap<>();
     private final Map<History, List<String>> outageScopes = new HashMap<>();
     private final Map<History, Map<Integer, Standing>> standings = new HashMap<>();
+    private final boolean hasChains;
+    private List<Transcript.Message> planned;
 
     /**
      * A row that applies, or the shipped routing.
@@ -89,15 +100,20 @@ final class Manual {
         this.rotas = daysOff.rotas();
         this.silences = night.all(Event.Silence.class);
         this.takeovers = night.all(Event.Takeover.class);
+        this.hasChains = !night.all(Event.LayerFault.class).isEmpty()
+                || !night.all(Event.DependsOn.class).isEmpty();
         night.installation().windows().stream()
                 .filter(daysOff::applies)
                 .forEach(one -> silences.add(new Event.Silence(one.span(), one.matchers())));
+        transcript.pressedSilences.forEach(pressed -> silences.add(pressed.silence()));
         firings.forEach(firing -> ofPrometheus.add(firing.name()));
         firings.forEach(firing -> add(firing.span()));
         night.events().forEach(event -> add(event.span()));
         silences.forEach(silence -> add(silence.span()));
         night.installation().rows().forEach(row -> add(row.hours()));
         night.all(Event.Edit.class).forEach(edit -> edit.rows().forEach(row -> add(row.hours())));
+        routingChanges = new TreeSet<>(changes);
+        routingChanges.add(0);
         transcript.acknowledgements.forEach(ack -> add(ack.span()));
         transcript.alerts.values().forEach(alert -> alert.revisions.forEach(one -> changes.add(one.at())));
         transcript.messages.forEach(message -> changes.add(message.at()));
@@ -132,7 +148,7 @@ final class Manual {
         return standings
                 .computeIfAbsent(alert, any -> new HashMap<>())
                 .computeIfAbsent(
-                        changes.floor(Math.max(0, at)),
+                        Math.max(routingChanges.floor(Math.max(0, at)), alert.severitySince(at)),
                         moment -> isAboutSeveralNodes(alert) ? ofSeveral(alert, moment) : ofOne(alert, moment));
     }
 
@@ -149,8 +165,7 @@ final class Manual {
         boolean silenced = !alert.type().equals("quorum_lost");
         boolean possiblySilenced = false;
         for (List<String> nodes : possibleNodes(alert, at)) {
-            List<Map<String, String>> labelSets =
-                    named(alert, commonLabels(alert.type().equals("quorum_lost") ? scope(alert) : nodes, at), at);
+            List<Map<String, String>> labelSets = named(alert, commonLabels(nodes, at), at);
             Set<Route> routes = routes(alert, labelSets, at);
             possible.addAll(routes);
             if (alert.type().equals(OUTAGE) && haveRows(nodes, alert, at)) {
@@ -177,16 +192,32 @@ final class Manual {
     /** The sets of nodes that an alert about several of them may have had so far. */
     private Set<List<String>> possibleNodes(History alert, int at) {
         Set<List<String>> sets = new LinkedHashSet<>();
-        for (int moment : moments(alert.firedAt - LAG, at)) {
-            List<String> gone = scope(alert).stream()
-                    .filter(node -> night.isDead(node, moment))
+        int first = routingChanges.floor(Math.max(0, alert.firedAt - LAG));
+        for (int moment : routingChanges.subSet(first, true, Math.max(first, at), true)) {
+            sets.addAll(nodeSets.computeIfAbsent(alert, any -> new HashMap<>())
+                    .computeIfAbsent(moment, any -> nodeSets(alert, moment)));
+        }
+        return sets;
+    }
+
+    private Set<List<String>> nodeSets(History alert, int at) {
+        if (alert.type().equals("quorum_lost")) {
+            return Set.of(scope(alert));
+        }
+        Set<List<String>> sets = new LinkedHashSet<>();
+        List<String> gone =
+                scope(alert).stream().filter(node -> night.isDead(node, at)).toList();
+        sets.add(gone);
+        if (!alert.type().equals("nodes_unreachable")) {
+            gone = scope(alert).stream()
+                    .filter(node -> !night.reports(node, at))
                     .toList();
             sets.add(gone);
-            if (alert.type().equals("nodes_silent")) {
-                sets.add(gone.stream().filter(node -> !isSilenced(node, moment)).toList());
-            } else if (alert.type().equals(OUTAGE)) {
-                addPartsOfOutage(gone, moment, sets);
-            }
+        }
+        if (alert.type().equals("nodes_silent")) {
+            sets.add(gone.stream().filter(node -> !isSilenced(node, at)).toList());
+        } else if (alert.type().equals(OUTAGE)) {
+            addPartsOfOutage(gone, at, sets);
         }
         sets.remove(List.of());
         return sets;
@@ -195,15 +226,14 @@ final class Manual {
     /** An outage leaves out the servers that do not count, so any that have the same labels may be all that it has. */
     private void addPartsOfOutage(List<String> gone, int at, Set<List<String>> sets) {
         for (String label : List.of("team", "env", "switch")) {
+            Map<String, Set<String>> alike = new TreeMap<>();
             for (String node : gone) {
-                for (Map<String, String> labels : labelsOf(node, at)) {
-                    List<String> alike = gone.stream()
-                            .filter(other -> labelsOf(other, at).stream()
-                                    .anyMatch(set -> set.get(label).equals(labels.get(label))))
-                            .toList();
-                    sets.add(alike.size() > 2 ? alike : List.of());
-                }
+                labelsOf(node, at)
+                        .forEach(labels -> alike.computeIfAbsent(
+                                        labels.getOrDefault(label, ""), any -> new LinkedHashSet<>())
+                                .add(node));
             }
+            alike.values().stream().filter(nodes -> nodes.size() > 2).forEach(nodes -> sets.add(List.copyOf(nodes)));
         }
         sets.add(gone.stream().filter(node -> lossMayNotify(node, at)).toList());
     }
@@ -279,6 +309,10 @@ final class Manual {
 
     /** The labels of a node, once for each source. A source that lacks a label does not remove it. */
     private List<Map<String, String>> labelsOf(String node, int at) {
+        return nodeLabels.computeIfAbsent(List.of(node, at), any -> findLabels(node, at));
+    }
+
+    private List<Map<String, String>> findLabels(String node, int at) {
         List<Map<String, String>> targets = night.targets(node, at);
         List<Map<String, String>> sets = new ArrayList<>();
         for (Map<String, String> target : targets) {
@@ -318,7 +352,11 @@ final class Manual {
 
     /** With the labels that matchers see of every alert. */
     private static List<Map<String, String>> named(History alert, List<Map<String, String>> sets, int at) {
-        return named(alert.type(), alert.node(), alert.at(at).severity().wire(), sets);
+        List<Map<String, String>> named =
+                named(alert.type(), alert.node(), alert.at(at).severity().wire(), sets);
+        // a silence that names the subject of several servers is a response, which covers only what was shown
+        named.forEach(labels -> labels.put("subject", standsForServers(alert) ? "" : alert.first.subject()));
+        return named;
     }
 
     private static List<Map<String, String>> named(
@@ -327,6 +365,7 @@ final class Manual {
         for (Map<String, String> set : sets) {
             Map<String, String> labels = new HashMap<>(set);
             labels.putAll(Map.of("alertname", type, "node", node == null ? "" : node, "severity", severity));
+            labels.put("subject", labels.get("node"));
             named.add(labels);
         }
         return named;
@@ -456,8 +495,9 @@ final class Manual {
 
     /** Whether a message went to a name. What happens in the same second may have come before or after it. */
     boolean wentTo(Transcript.Message message, String name) {
-        return leadsTo(name, message.receiver(), message.decidedAt())
-                || leadsTo(name, message.receiver(), message.decidedAt() - 1);
+        String person = Installation.person(message.receiver());
+        String receiver = person.equals(message.receiver()) ? person : Installation.phone(person);
+        return leadsTo(name, receiver, message.decidedAt()) || leadsTo(name, receiver, message.decidedAt() - 1);
     }
 
     /** Whether a call may be that of a step for an alert. A step that is due when an alert fires or returns goes out with that news. */
@@ -482,10 +522,11 @@ final class Manual {
 
     /** Whether some routes name a receiver, its person, or a rota to which that person belongs. */
     boolean isOn(Set<Route> routes, String receiver) {
+        String person = Installation.person(receiver);
         return routes.stream()
                 .flatMap(route -> route.names().stream())
                 .flatMap(name -> rotas.getOrDefault(name, List.of(name)).stream())
-                .anyMatch(name -> receiver.equals(name) || receiver.equals(Installation.phone(name)));
+                .anyMatch(person::equals);
     }
 
     boolean isOfPrometheus(History alert) {
@@ -494,6 +535,61 @@ final class Manual {
 
     private boolean isAboutSeveralNodes(History alert) {
         return alert.node() == null && !isOfPrometheus(alert);
+    }
+
+    /** Whether an alert is about an outage, a switch or an observer. It stands only for what its messages show, and for the same wave. */
+    static boolean standsForServers(History alert) {
+        return alert.type().equals(OUTAGE)
+                || alert.type().equals("nodes_silent")
+                || alert.type().equals("nodes_unreachable");
+    }
+
+    /** Whether two alerts may be in one group of likely causes and consequences. That lets a message count one, and excuses nothing. */
+    boolean mayShareAFault(History one, History other) {
+        return hasChains && one != other && Chains.mayBeLink(one) && Chains.mayBeLink(other);
+    }
+
+    /** Whether an alert is open at the same time as another one with which it may be grouped, and which is no certain cause or consequence. */
+    boolean mayBeInAGroup(History alert) {
+        return transcript.alerts.values().stream()
+                .anyMatch(other -> mayShareAFault(alert, other)
+                        && other.isEverCritical()
+                        && other.firedAt <= alert.endedAt
+                        && alert.firedAt <= other.endedAt
+                        && !mayCause(alert, other)
+                        && !mayCause(other, alert));
+    }
+
+    /** What the monitor has decided to send, as if each receiver got it at once. */
+    List<Transcript.Message> planned() {
+        if (planned == null) {
+            planned = transcript.planned.stream()
+                    .filter(one -> one.alert().incidentId() != null || !Installation.isPager(one.receiver()))
+                    .filter(one -> one.state() == NotificationState.PENDING
+                            && !one.receiver().equals("log")
+                            && !Chains.isAboutALabel(one.alert()))
+                    .map(one -> {
+                        int at = Span.second(one.createdAt());
+                        String thread = Installation.isPager(one.receiver())
+                                ? one.alert().incidentId()
+                                : one.alertId();
+                        return new Transcript.Message(
+                                at, at, one.receiver(), transcript.alerts.get(one.alertId()), one, thread, true);
+                    })
+                    .toList();
+        }
+        return planned;
+    }
+
+    /** Whether somebody for whom a name may stand has refused a message by a time. Who is tried then is left to {@link SomebodyIsReached}. */
+    boolean hasFailingPhone(String name, int at) {
+        return transcript.refusals.stream()
+                .filter(refusal -> refusal.at() <= at)
+                .map(refusal -> Installation.person(refusal.receiver()))
+                .anyMatch(person -> members(name).contains(person)
+                        || takeovers.stream()
+                                .anyMatch(shift -> shift.rota().equals(name)
+                                        && shift.person().equals(person)));
     }
 
     /** Whether one alert may stand for another, directly or through a third. One of Prometheus does for another only by a user's rule. */
@@ -550,8 +646,14 @@ final class Manual {
 
     /** The critical alerts that are open at a time and may be the cause of a critical one. */
     List<History> causes(History alert, int at) {
-        return transcript.alerts.values().stream()
-                .filter(cause -> cause.isOpen(at) && cause.isCritical(at) && mayCause(cause, alert))
+        return causes
+                .computeIfAbsent(
+                        alert,
+                        any -> transcript.alerts.values().stream()
+                                .filter(cause -> mayCause(cause, alert))
+                                .toList())
+                .stream()
+                .filter(cause -> cause.isOpen(at) && cause.isCritical(at))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.tocsin.night;
 
+import io.vertx.core.json.Json;
 import java.util.List;
 import java.util.Map;
 
@@ -21,6 +22,7 @@ record Match(String label, List<String> values) {
     /** As a user writes it. */
     @Override
     public String toString() {
-        return label + (values.size() == 1 ? "=" : "=~") + String.join("|", values);
+        String value = String.join("|", values);
+        return label + (values.size() == 1 ? "=" : "=~") + (label.equals("subject") ? Json.encode(value) : value);
     }
 }

@@ -40,6 +40,23 @@ record Night(long seed, Installation installation, List<Event> events) {
         return events.stream().anyMatch(event -> event instanceof Event.LaterCall || event instanceof Event.DeadMethod);
     }
 
+    /** Whether each person has one contact method, and every receiver gets its messages at once. */
+    boolean hasPlainReceivers() {
+        return !hasPhoneTroubles()
+                && events.stream()
+                        .noneMatch(
+                                event -> event instanceof Event.ContactMethod || event instanceof Event.SlowReceiver);
+    }
+
+    boolean isEverSlow(String receiver) {
+        for (Event event : events) {
+            if (event instanceof Event.SlowReceiver slow && slow.receiver().equals(receiver)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Null if the receiver answers at once. */
     Event.SlowReceiver slowness(String receiver, int at) {
         for (Event event : events) {
@@ -131,6 +148,9 @@ record Night(long seed, Installation installation, List<Event> events) {
         }
         Map<String, String> machine = new HashMap<>(Map.of(
                 "job", "node", "instance", name + ":9100", "team", team, "env", node.env(), "switch", node.place()));
+        if (node.isSite()) {
+            machine.keySet().retainAll(List.of("team", "env"));
+        }
         for (Event event : events) {
             if (event instanceof Event.DependsOn label && label.node().equals(name)) {
                 machine.put("depends_on", String.join(",", label.upstream()));

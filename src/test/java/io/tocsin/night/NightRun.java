@@ -48,6 +48,12 @@ final class NightRun {
     /** When all targets are scraped: after a restart, and when an alert waits for its next reading. */
     private final Set<Integer> fullScrapes = new HashSet<>();
 
+    /** When what still fails is scraped again, as a probe pages only once it has failed twice more. */
+    private final Set<Integer> afterRepairs = new HashSet<>();
+
+    /** The counter of the running process. */
+    private long guardReleases;
+
     private NightRun(Night night, RuleSet rules) {
         this.night = night;
         this.rules = rules;
@@ -116,6 +122,9 @@ final class NightRun {
     private void act(int at) {
         advance(Span.instant(at));
         send(fullScrapes.contains(at) ? scrapes.everything(at) : scrapes.changes(at), at);
+        if (afterRepairs.contains(at) && !fullScrapes.contains(at)) {
+            send(scrapes.failing(at), at);
+        }
         for (Event event : night.events()) {
             if (event.span().from() == at) {
                 act(event, at);
@@ -130,6 +139,8 @@ final class NightRun {
             silence(silence);
         } else if (event instanceof Event.OutageResponse response) {
             responders.respondToOutage(response, this::silence);
+        } else if (event instanceof Event.Press press) {
+            responders.press(press, this::silence);
         } else if (event instanceof Event.Takeover shift) {
             note(at, "takeover", lasting.put("rota", shift.rota()).put("person", shift.person()));
             settings.add(shift);
@@ -145,6 +156,7 @@ final class NightRun {
         } else if (event instanceof Event.Restart) {
             note(at, "restart", true);
             simulator.open(settings.monitor(), now);
+            guardReleases = 0;
             scrapes.restart();
             scrapeAllSoon(at);
         } else if (event instanceof Event.Answer answer) {
@@ -231,19 +243,34 @@ final class NightRun {
         }
     }
 
+    private void scrapeFailing(int at) {
+        for (int round = 1; round <= 3; round++) {
+            int next = (at / Scrapes.INTERVAL + round) * Scrapes.INTERVAL;
+            if (next < night.end()) {
+                afterRepairs.add(next);
+                agenda.add(next);
+            }
+        }
+    }
+
     private void note(int at, String action, Object value) {
         transcript.inputs.add(new Transcript.Input(at, action, value));
     }
 
     private void commit() {
         Step step = simulator.commit();
+        long releases = simulator.monitor().counters().guardReleases();
+        if (releases > guardReleases) {
+            transcript.guardReleases.add(Span.second(simulator.monitor().now()));
+        }
+        guardReleases = releases;
         step.transaction()
                 .changes()
                 .forEach(one -> stored.put(one.life().alert().id(), one.life()));
         step.changes().forEach(this::observe);
         for (Notification planned : step.transaction().notifications()) {
             transcript.planned.add(planned);
-            if (!planned.receiver().equals("log")) {
+            if (!planned.receiver().equals("log") && !Chains.isAboutALabel(planned.alert())) {
                 dispatchers
                         .computeIfAbsent(planned.receiver(), name -> new Dispatcher(name, night, transcript, stored))
                         .add(planned);
@@ -273,6 +300,10 @@ final class NightRun {
         history.revisions.add(new History.Revision(at, change.transition().kind(), alert));
         if (change.transition().kind() == ChangeKind.RESOLVED) {
             history.endedAt = at;
+            if (Chains.mayBeLink(history) && !night.all(Event.DependsOn.class).isEmpty()
+                    || Chains.Layer.of(history.type()) != null) {
+                scrapeFailing(at);
+            }
         }
         if (change.transition().kind() == ChangeKind.STALE
                 || alert.suppression() != null && alert.suppression().awaitsReading()) {

@@ -3,6 +3,7 @@ package io.tocsin.night;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.tocsin.KeptRules;
+import io.tocsin.Release;
 import io.tocsin.Releases;
 import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
@@ -30,20 +31,38 @@ class NightsTest {
     private static final long FIRST = Long.getLong("tocsin.nights.seed", 1);
     private static final long NIGHTS = ASKED == null ? 600 : ASKED;
 
+    /** A few nights of all kinds in every build; also the test for long runs. */
+    @Test
+    void mixedNights() throws Exception {
+        simulateAllKinds(ASKED == null ? LongStream.range(10_000, 10_050) : seeds(ASKED));
+    }
+
     @Test
     @Slow
+    void moreNightsOfAllKinds() throws Exception {
+        simulateAllKinds(LongStream.range(10_050, 10_350));
+    }
+
+    @Test
+    @Release
     void everyNightKeepsTheInvariants() throws Exception {
         simulate(SHIPPED, NightGenerator::night, NIGHTS);
     }
 
     @Test
-    @Slow
+    @Release
+    void mixturesKeepThePromises() throws Exception {
+        simulate(SHIPPED, Mixtures::night, NIGHTS);
+    }
+
+    @Test
+    @Release
     void somebodyIsReachedWhenContactMethodsFail() throws Exception {
         simulate(SHIPPED, PhoneTroubles::night, Math.max(1, NIGHTS / 2));
     }
 
     @Test
-    @Slow
+    @Release
     void preferencesHoldAlikeOnBothKindsOfRoute() throws Exception {
         simulate(SHIPPED, Preferences::night, Math.max(1, NIGHTS / 2));
     }
@@ -138,15 +157,13 @@ class NightsTest {
     }
 
     @Test
-    @Slow
+    @Release
     void allSettingsHoldTogether() throws Exception {
         simulate(SHIPPED, AllSettings::night, Math.max(1, NIGHTS / 4));
     }
 
-    /** A few nights of all kinds in every build, with seeds that the slow tests do not play; also the test for long runs. */
-    @Test
-    void mixedNights() throws Exception {
-        long[] seeds = (ASKED == null ? LongStream.range(10_000, 10_150) : seeds(ASKED)).toArray();
+    private static void simulateAllKinds(LongStream played) throws Exception {
+        long[] seeds = played.toArray();
         simulate(SHIPPED, NightsTest::mixed, LongStream.of(seeds).filter(seed -> !hasRhythms(seed)));
         simulateRhythms(LongStream.of(seeds).filter(NightsTest::hasRhythms));
     }
@@ -159,59 +176,59 @@ class NightsTest {
     static Night mixed(long seed) {
         return switch (Math.floorMod(seed, 10)) {
             case 0 -> AllSettings.night(seed);
-            case 1, 2 -> HandBacks.night(seed);
-            case 3, 7 -> Rhythms.night(seed);
-            case 4 -> NightGenerator.nightWithOutage(seed);
+            case 1 -> HandBacks.night(seed);
+            case 2, 4, 7, 8 -> Mixtures.night(seed);
+            case 3 -> Rhythms.night(seed);
             case 6 -> DaysOff.night(seed);
-            case 8 -> PhoneTroubles.night(seed);
-            case 9 -> SlowReceivers.night(seed);
+            case 9 -> seed % 20 == 9 ? SlowReceivers.night(seed) : PhoneTroubles.night(seed);
             default -> seed % 20 == 5 ? RespondedOutages.night(seed) : Preferences.night(seed);
         };
     }
 
     @Test
-    @Slow
+    @Release
     void faultsThatComeAndGoReachAPerson() throws Exception {
         simulateRhythms(seeds(ASKED == null ? 150 : ASKED));
     }
 
     @Test
-    @Slow
+    @Release
     void outagesAreOneProblem() throws Exception {
         simulate(SHIPPED, NightGenerator::nightWithOutage, ASKED == null ? 100 : ASKED);
     }
 
     @Test
-    @Slow
+    @Release
     void responsesToOutagesHideNoOtherServer() throws Exception {
         simulate(SHIPPED, RespondedOutages::night, ASKED == null ? 100 : ASKED);
     }
 
     @Test
+    @Release
     void guessesCostNoPage() throws Exception {
-        simulate(SHIPPED, Chains::night, ASKED == null ? 40 : ASKED);
+        simulate(SHIPPED, Chains::night, ASKED == null ? 200 : ASKED);
     }
 
     @Test
-    @Slow
+    @Release
     void daysOffKeepThemToo() throws Exception {
         simulate(SHIPPED, DaysOff::night, ASKED == null ? 200 : ASKED);
     }
 
     @Test
-    @Slow
+    @Release
     void handingBackKeepsThemToo() throws Exception {
         simulate(SHIPPED, HandBacks::night, Math.max(1, NIGHTS / 2));
     }
 
     @Test
-    @Slow
+    @Release
     void incidentsEndWhenReceiversAreSlow() throws Exception {
         simulate(SHIPPED, SlowReceivers::night, Math.max(1, NIGHTS / 6));
     }
 
     @Test
-    @Slow
+    @Release
     void soDoesItWithTheRulesOfThePreviousRelease() throws Exception {
         simulate(Releases.rules("ccae0988"), NightGenerator::night, Math.max(1, NIGHTS / 4));
         simulate(Releases.rules("bcbc7798"), NightGenerator::night, Math.max(1, NIGHTS / 4));

@@ -26,6 +26,11 @@ final class NobodyElseIsNotified implements Invariant {
     record Reason(History concerned, Route route, Row.Step step) {}
 
     @Override
+    public boolean appliesTo(Night night) {
+        return night.hasPlainReceivers();
+    }
+
+    @Override
     public Optional<Violation> check(Manual manual) {
         Optional<Violation> found = Optional.empty();
         for (Message message : manual.transcript.messages) {
@@ -140,7 +145,11 @@ final class NobodyElseIsNotified implements Invariant {
     }
 
     private static void addReasons(Manual manual, Message call, History concerned, Route route, List<Reason> reasons) {
-        if ((call.change() != ChangeKind.ESCALATED || call.sent().first() || route.shippedSteps() || isRelease(call))
+        if ((call.change() != ChangeKind.ESCALATED
+                        || call.sent().first()
+                        || route.shippedSteps()
+                        || isRelease(call)
+                        || leavesItsGroup(manual, call))
                 && route.receivers().stream().anyMatch(name -> manual.wentTo(call, name))) {
             reasons.add(new Reason(concerned, route, null));
         }
@@ -155,12 +164,23 @@ final class NobodyElseIsNotified implements Invariant {
         }
     }
 
-    /** A step that is due when a suppression or the flapping ends is one message with that news, which all receivers get. */
+    /** An alert that has followed another one pages with the step that is due by then, and all its receivers get that message. */
+    private static boolean leavesItsGroup(Manual manual, Message call) {
+        return manual.mayBeInAGroup(call.alert())
+                && manual.transcript.messages.stream()
+                        .noneMatch(one -> one.alert() == call.alert()
+                                && one.calls()
+                                && one.receiver().equals(call.receiver())
+                                && one.decidedAt() < call.decidedAt());
+    }
+
+    /** A step that is due when a suppression or the flapping ends, or an alert leaves its group, is one message with that news, which all receivers get. */
     static boolean isRelease(Message call) {
         History alert = call.alert();
         int at = call.decidedAt();
-        return alert.at(at - 1).suppression() != null
-                && (alert.at(at).suppression() == null || alert.flaps(at) && !alert.flaps(at - 1));
+        return io.tocsin.model.Reason.heldBack(call.sent().reason())
+                || alert.at(at - 1).suppression() != null
+                        && (alert.at(at).suppression() == null || alert.flaps(at) && !alert.flaps(at - 1));
     }
 
     /** When hours have put the steps of a route in force. The shipped ones may have been in force before, or by an edit. */
@@ -191,13 +211,17 @@ final class NobodyElseIsNotified implements Invariant {
                 break;
             }
             if (other.shown()
+                    && other.calls()
                     && other.alert() == call.alert()
                     && other.change() == call.change()
                     && other.receiver().equals(call.receiver())) {
                 previous = other;
             }
         }
-        if (previous == null || startsAgain(manual, call.alert(), previous.decidedAt(), call.decidedAt())) {
+        // an alert that has outlasted a repair, or was left out of a response, pages anew
+        if (previous == null
+                || manual.mayBeInAGroup(call.alert()) && isRelease(call)
+                || startsAgain(manual, call.alert(), previous.decidedAt(), call.decidedAt())) {
             return false;
         }
         if (call.change() != ChangeKind.ESCALATED) {

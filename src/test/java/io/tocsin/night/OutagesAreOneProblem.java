@@ -70,6 +70,7 @@ final class OutagesAreOneProblem implements Invariant {
     private static boolean counts(Manual manual, History loss, int at) {
         Manual.Standing standing = manual.standing(loss, at);
         return !standing.silenced()
+                && !manual.responses.mayCover(loss, at)
                 && standing.routes().stream().anyMatch(route -> !route.names().isEmpty());
     }
 

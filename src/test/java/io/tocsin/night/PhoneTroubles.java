@@ -12,7 +12,11 @@ final class PhoneTroubles {
     private PhoneTroubles() {}
 
     static Night night(long seed) {
-        Night night = NightGenerator.night(seed);
+        return addTo(NightGenerator.night(seed));
+    }
+
+    static Night addTo(Night night) {
+        long seed = night.seed();
         SplittableRandom random = new SplittableRandom(~seed);
         List<Event> events = new ArrayList<>(night.events());
         for (String person : night.installation().people()) {

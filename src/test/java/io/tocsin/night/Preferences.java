@@ -28,11 +28,14 @@ final class Preferences {
     }
 
     static Night night(long seed) {
-        Night plain = NightGenerator.night(seed);
-        return new Preferences(plain).addTo(plain);
+        return addTo(NightGenerator.night(seed));
     }
 
-    private Night addTo(Night plain) {
+    static Night addTo(Night plain) {
+        return new Preferences(plain).vary(plain);
+    }
+
+    private Night vary(Night plain) {
         boolean methodsFail = chance(15);
         installation.people().forEach(person -> addPerson(person, methodsFail));
         installation.rotas().keySet().forEach(this::addCover);

@@ -1,6 +1,6 @@
 package io.tocsin.night;
 
-import static io.tocsin.night.ProblemsReachTheirRoute.PATIENCE;
+import static io.tocsin.night.ThreePromises.PATIENCE;
 
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Suppression;
@@ -18,6 +18,11 @@ import java.util.stream.Stream;
  * message came by: what counts is the severity of the alerts that are routed to the person.
  */
 final class PreferencesHold implements Invariant {
+    @Override
+    public boolean appliesTo(Night night) {
+        return !night.hasPhoneTroubles();
+    }
+
     @Override
     public Optional<Violation> check(Manual manual) {
         Check check = new Check(manual, manual.night.all(Event.ContactMethod.class));

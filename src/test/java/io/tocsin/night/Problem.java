@@ -34,8 +34,12 @@ record Problem(String name, Span span, IntPredicate lasts, int detection, Predic
         }
         for (Event.LostExporter lost : night.all(Event.LostExporter.class)) {
             String name = "the exporter of " + lost.node() + " is gone";
-            problems.add(
-                    new Problem(name, lost.span(), at -> true, 6 * MINUTE + 10, about("node_silent", lost.node())));
+            problems.add(new Problem(
+                    name,
+                    lost.span(),
+                    at -> !night.isDead(lost.node(), at),
+                    6 * MINUTE + 10,
+                    about("node_silent", lost.node())));
         }
         for (Event.FullDisk disk : night.all(Event.FullDisk.class)) {
             problems.add(new Problem(
@@ -75,7 +79,9 @@ record Problem(String name, Span span, IntPredicate lasts, int detection, Predic
                 span,
                 at -> night.reports(node, at),
                 10 + night.hold(type, MINUTE),
-                about(type, node));
+                about(type, node)
+                        .and(alert -> !type.equals("disk_usage")
+                                || alert.first.subject().contains("/srv")));
     }
 
     private static boolean lacksQuorum(Night night, int at) {
@@ -95,7 +101,7 @@ record Problem(String name, Span span, IntPredicate lasts, int detection, Predic
         if (alert == null || called != alert && !manual.mayCause(called, alert)) {
             return null;
         }
-        Acknowledgements acknowledgements = new Acknowledgements(manual);
+        Acknowledgements acknowledgements = manual.responses;
         Set<Manual.Route> routes = manual.standing(alert, during.from()).possibleRoutes();
         List<History> causes = manual.causes(alert, during.from());
         for (int at : manual.moments(during.from(), during.until())) {
@@ -104,7 +110,7 @@ record Problem(String name, Span span, IntPredicate lasts, int detection, Predic
                     || alert(manual.transcript, at) != alert
                     || !called.isOpen(at)
                     || called.at(at).suppression() != null
-                    || ProblemsReachTheirRoute.isQuiet(manual, alert, at)
+                    || Exemptions.apply(manual, alert, at)
                     || acknowledgements.mayCover(alert, at)
                     || alert.flaps(at)
                     || !manual.causes(alert, at).equals(causes)

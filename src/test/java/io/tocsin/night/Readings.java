@@ -157,6 +157,14 @@ final class Readings {
                     : night.isDead(alert.node(), at) ? State.BAD : State.UNKNOWN;
         }
         List<String> scope = manual.scope(alert);
+        // an unhealthy component costs a node its vote
+        if (night.all(Event.LayerFault.class).stream()
+                .anyMatch(fault -> type.equals("quorum_lost")
+                        && fault.layer() == Chains.Layer.PROBE
+                        && scope.contains(fault.node())
+                        && fault.span().contains(at))) {
+            return State.UNKNOWN;
+        }
         if (scope.stream().allMatch(node -> night.reports(node, at))) {
             return State.NORMAL;
         }

@@ -1,8 +1,8 @@
 package io.tocsin.night;
 
+import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Outage;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.port.Command;
@@ -10,15 +10,19 @@ import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.night.Transcript.Acknowledgement;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
+import io.tocsin.night.Transcript.Sight;
 import io.tocsin.silence.AccountScope;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Plays what people do about their messages, and notes in the transcript how long each acknowledgement is meant to last. */
 final class Responders {
+    private static final int BUTTON_SILENCE = 120 * Span.MINUTE;
+
     private final Night night;
     private final Installation installation;
     private final ClusterSimulator simulator;
@@ -108,6 +112,76 @@ final class Responders {
         transcript.acknowledgements.add(new Acknowledgement(new Span(at, until), alert, receiver));
     }
 
+    /**
+     * A person presses a button in the latest message about an alert. The API refuses a late press if the alert has got worse or was handed
+     * back meanwhile, so such a message is not chosen.
+     *
+     * @param silence puts a silence in force
+     */
+    void press(Event.Press press, Consumer<Event.Silence> silence) {
+        int at = press.span().from();
+        int pressed = at - press.late();
+        List<Message> got = transcript.messages.stream()
+                .filter(one -> one.at() <= pressed && one.shown() && one.tells())
+                .toList();
+        List<Message> calls = got.stream()
+                .filter(one -> one.alert().isOpen(at)
+                        && !one.alert().at(at).acknowledged()
+                        && one.change() != ChangeKind.ACKNOWLEDGED)
+                .filter(one -> one.isCritical() == one.alert().isCritical(at))
+                .filter(one -> one.alert().revisions.stream()
+                        .noneMatch(change -> change.at() > pressed && change.change() == ChangeKind.ACK_EXPIRED))
+                .filter(one -> got.stream()
+                        .noneMatch(later -> later.alert() == one.alert()
+                                && later.receiver().equals(one.receiver())
+                                && later.at() > one.at()))
+                .toList();
+        if (calls.isEmpty()) {
+            return;
+        }
+        Message call = calls.get(press.choice() % calls.size());
+        History alert = call.alert();
+        String via = call.receiver();
+        String person = Installation.person(via);
+        JsonObject written = alert.fields().put("by", person);
+        Sight sight = new Sight(at, via, pressed, null);
+        if (!press.silences()) {
+            Instant asOf = press.late() == 0 ? null : Span.instant(pressed);
+            Instant shownAt = press.late() == 0 ? null : call.sent().createdAt();
+            if (isAccepted(
+                    new Command.Acknowledge(alert.first.id(), person, "", null, null, false, via, false, asOf, shownAt),
+                    "ack",
+                    written,
+                    at)) {
+                transcript.acknowledgements.add(
+                        new Acknowledgement(new Span(at, Span.NEVER), alert, via, Span.NEVER, sight));
+            }
+            return;
+        }
+        // somebody who is only affected by a cause acknowledges it for the team instead
+        Span span = new Span(at, at + BUTTON_SILENCE);
+        Command forTeam = new Command.AcknowledgeForTeam(new Command.Acknowledge(
+                alert.first.id(), person, "", Duration.ofSeconds(BUTTON_SILENCE), null, false, via));
+        if (Incident.of(alert.at(at)).count() > 0
+                && isAccepted(forTeam, "ack", written.put("for", BUTTON_SILENCE + "s"), at)) {
+            transcript.acknowledgements.add(new Acknowledgement(span, alert, via, span.until(), sight));
+        } else {
+            silence(alert, span, silence);
+        }
+    }
+
+    /** Silences an alert by its subject, and a warning only as a warning. */
+    private void silence(History alert, Span span, Consumer<Event.Silence> silence) {
+        List<Match> matchers = new ArrayList<>(Match.of("alertname", alert.type()));
+        matchers.addAll(Match.of("subject", alert.first.subject()));
+        if (!alert.isCritical(span.from())) {
+            matchers.addAll(Match.of("severity", "info", "warning"));
+        }
+        Event.Silence made = new Event.Silence(span, matchers);
+        transcript.pressedSilences.add(new Transcript.PressedSilence(made, alert));
+        silence.accept(made);
+    }
+
     /** @param silence puts a silence in force */
     void respondToOutage(Event.OutageResponse event, Consumer<Event.Silence> silence) {
         int at = event.span().from();
@@ -121,41 +195,33 @@ final class Responders {
         Message call = calls.get(event.choice() % calls.size());
         // a silence is about the subject, and so about the latest alert that has it
         History alert = transcript.alerts.values().stream()
-                .filter(one -> one.first.key().equals(call.alert().first.key()))
+                .filter(call.alert()::hasKeyOf)
                 .reduce((earlier, later) -> later)
                 .orElseThrow();
-        List<String> servers = new ArrayList<>(alert.at(at).namedNodes());
-        servers.addAll(Outage.returnedOf(alert.at(at)));
-        simulator.monitor().openAlerts().stream()
-                .filter(open -> open.id().equals(alert.first.id()))
-                .forEach(open -> servers.addAll(open.namedNodes()));
         String person = Installation.person(call.receiver());
         JsonObject written = alert.fields().put("by", person);
-        Command ack = new Command.Acknowledge(alert.first.id(), person, "", null, null);
-        String team = event.kind() == Event.OutageResponse.Kind.ACKNOWLEDGE_FOR_A_TEAM
-                ? installation.node(servers.get(0)).team()
-                : null;
-        boolean accepted = switch (event.kind()) {
-            case ACKNOWLEDGE -> isAccepted(ack, "ack", written, at);
-            case ACKNOWLEDGE_FOR_A_TEAM ->
-                isAccepted(
-                        Command.Limited.to(
-                                AccountScope.of(person, List.of(List.of(LabelMatcher.equal("team", team)))), ack),
-                        "ack",
-                        written.put("matchers", "team=" + team),
-                        at);
-            case RESOLVE -> isAccepted(new Command.Resolve(alert.first.id(), person, null), "resolve", written, at);
-            case SILENCE -> {
-                silence.accept(new Event.Silence(
-                        event.span(),
-                        List.of(
-                                new Match("alertname", List.of(Manual.OUTAGE)),
-                                new Match("subject", List.of(alert.first.subject())))));
-                yield true;
+        switch (event.kind()) {
+            case ACKNOWLEDGE -> acknowledge(alert, call.receiver(), 0, false, at);
+            case ACKNOWLEDGE_FOR_A_TEAM -> {
+                String team = installation.node(alert.first.namedNodes().get(0)).team();
+                AccountScope account = AccountScope.of(person, List.of(List.of(LabelMatcher.equal("team", team))));
+                Command ack =
+                        Command.Limited.to(account, new Command.Acknowledge(alert.first.id(), person, "", null, null));
+                if (isAccepted(ack, "ack", written.put("matchers", "team=" + team), at)) {
+                    transcript.acknowledgements.add(new Acknowledgement(
+                            new Span(at, Span.NEVER),
+                            alert,
+                            call.receiver(),
+                            Span.NEVER,
+                            new Sight(at, null, at, team)));
+                }
             }
-        };
-        if (accepted) {
-            transcript.outageResponses.add(new Transcript.OutageResponse(at, event.kind(), alert, servers, team));
+            case RESOLVE -> {
+                if (isAccepted(new Command.Resolve(alert.first.id(), person, null), "resolve", written, at)) {
+                    transcript.resolvedByHand.add(alert);
+                }
+            }
+            case SILENCE -> silence(alert, event.span(), silence);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.tocsin.night;
 
-import static io.tocsin.night.ProblemsReachTheirRoute.PATIENCE;
+import static io.tocsin.night.ThreePromises.PATIENCE;
 
 import io.tocsin.model.ChangeKind;
 import io.tocsin.night.Manual.Route;
@@ -24,6 +24,11 @@ import java.util.TreeSet;
 final class ReturningProblemsEscalate implements Invariant {
     /** The seconds of bad readings that a step may be late if nothing can be the cause of its alert. */
     private static final int AT_ONCE = 3;
+
+    @Override
+    public boolean appliesTo(Night night) {
+        return night.hasPlainReceivers();
+    }
 
     @Override
     public Optional<Violation> check(Manual manual) {
@@ -65,7 +70,7 @@ final class ReturningProblemsEscalate implements Invariant {
         /** The messages that ask somebody to act on the episode, as itself or as a cause. */
         private final List<Message> calls;
 
-        private final NavigableSet<Integer> handOvers;
+        private NavigableSet<Integer> handOvers;
 
         /** When the steps of each route began to count, at the latest. */
         private final Map<Route, Integer> since = new HashMap<>();
@@ -75,7 +80,7 @@ final class ReturningProblemsEscalate implements Invariant {
 
         Check(Manual manual, List<History> episode) {
             this.manual = manual;
-            this.acknowledgements = new Acknowledgements(manual);
+            this.acknowledgements = manual.responses;
             this.episode = episode;
             this.causes = manual.transcript.alerts.values().stream()
                     .filter(cause -> cause.isEverCritical() && manual.mayCause(cause, episode.get(0)))
@@ -83,13 +88,13 @@ final class ReturningProblemsEscalate implements Invariant {
             this.calls = manual.transcript.messages.stream()
                     .filter(one -> one.calls() && (episode.contains(one.alert()) || causes.contains(one.alert())))
                     .toList();
-            this.handOvers = findHandOvers();
         }
 
         Optional<Violation> missedStep() {
             if (!comesAndGoes()) {
                 return Optional.empty();
             }
+            handOvers = findHandOvers();
             int first = episode.get(0).firedAt;
             List<Object> circumstances = List.of();
             Integer at = null;
@@ -115,9 +120,10 @@ final class ReturningProblemsEscalate implements Invariant {
             return Optional.empty();
         }
 
-        /** A steady problem is left to {@link AnswersStopTheirOwn}, as is the special escalation of a lost quorum under a cause. */
+        /** A steady problem is left to {@link AnswersStopTheirOwn}, as are a group, which escalates once for all its alerts, and the special escalation of a lost quorum under a cause. */
         private boolean comesAndGoes() {
-            if (episode.get(0).type().equals("quorum_lost") && !causes.isEmpty()) {
+            if (episode.get(0).type().equals("quorum_lost") && !causes.isEmpty()
+                    || episode.stream().anyMatch(manual::mayBeInAGroup)) {
                 return false;
             }
             return episode.size() > 1

@@ -17,6 +17,11 @@ import java.util.Set;
  */
 final class ReturnsWakeNobodyElse implements Invariant {
     @Override
+    public boolean appliesTo(Night night) {
+        return night.hasPlainReceivers();
+    }
+
+    @Override
     public Optional<Violation> check(Manual manual) {
         for (Message call : manual.transcript.messages) {
             String kind = call.change() == ChangeKind.ESCALATED && !NobodyElseIsNotified.wasAskedFor(manual, call)
@@ -90,7 +95,7 @@ final class ReturnsWakeNobodyElse implements Invariant {
     private static boolean isUndisturbed(Manual manual, List<History> episode, int until) {
         History first = episode.get(0);
         Set<Route> routes = manual.standing(first, first.firedAt).possibleRoutes();
-        Acknowledgements acknowledgements = new Acknowledgements(manual);
+        Acknowledgements acknowledgements = manual.responses;
         return manual.transcript.alerts.values().stream()
                         .noneMatch(cause ->
                                 cause.firedAt <= until && cause.isEverCritical() && manual.mayCause(cause, first))

@@ -157,6 +157,22 @@ final class Scrapes {
         return messages;
     }
 
+    /** The next scrape of the nodes on which a layer fails, and of the sites that are lost. */
+    List<JsonObject> failing(int at) {
+        List<JsonObject> messages = new ArrayList<>();
+        List<Event.LayerFault> faults = night.all(Event.LayerFault.class);
+        for (Installation.Node node : night.installation().nodes()) {
+            if (node.isSite()
+                    ? night.isDead(node.name(), at)
+                    : faults.stream()
+                            .anyMatch(one ->
+                                    one.node().equals(node.name()) && one.span().contains(at))) {
+                addScrape(messages, node.name(), at);
+            }
+        }
+        return messages;
+    }
+
     /** All that is reported at a time, changed or not. */
     List<JsonObject> everything(int at) {
         List<JsonObject> messages = new ArrayList<>();
@@ -170,8 +186,9 @@ final class Scrapes {
         boolean reports = night.reports(node, at);
         String ttl = (isNearLoss(node, at) || isDense(node, at) ? TTL : LONG_TTL) + "s";
         for (Map<String, String> labels : targets) {
-            JsonObject details =
-                    new JsonObject().put("observer", "tocsin").put("url", "http://" + labels.get("instance"));
+            JsonObject details = new JsonObject()
+                    .put("observer", "tocsin")
+                    .put("url", "http://" + labels.getOrDefault("instance", node));
             if (reports) {
                 details.put("answered_by_node", true);
             } else {
@@ -181,7 +198,7 @@ final class Scrapes {
                     messages,
                     node,
                     message("health_check", node, labels, ttl)
-                            .put("check_name", labels.get("job"))
+                            .put("check_name", labels.getOrDefault("job", "site"))
                             .put("result", reports ? "pass" : "fail")
                             .put("details", details)
                             .put("info_labels", new JsonArray(List.copyOf(new TreeMap<>(labels).keySet()))));
@@ -214,7 +231,9 @@ final class Scrapes {
 
     private void add(List<JsonObject> messages, String node, JsonObject reading) {
         if (lost.contains(node)
-                && begun.add(reading.getString("name", reading.getString("component")) + reading.getValue("labels"))) {
+                && begun.add(node
+                        + reading.getString("name", reading.getString("component"))
+                        + reading.getValue("labels"))) {
             messages.add(reading.copy().put("ttl", TTL + "s"));
         }
         messages.add(reading);
@@ -224,8 +243,11 @@ final class Scrapes {
         return dense.containsKey(node) && dense.get(node).contains(at);
     }
 
-    /** Whether a node is about to be lost, or was lost within the hold of a failed check. */
+    /** Whether a node is about to be lost or to die, or was lost or has died within the hold of a failed check. */
     private boolean isNearLoss(String node, int at) {
+        if (night.isDead(node, at) ? !night.isDead(node, at - TTL - 1) : night.isDead(node, at + INTERVAL)) {
+            return true;
+        }
         return night.reports(node, at)
                 ? !night.reports(node, at + INTERVAL)
                 : night.reports(node, at - TTL - 1) || night.reports(node, at - TTL / 2);

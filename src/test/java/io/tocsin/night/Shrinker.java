@@ -50,14 +50,25 @@ final class Shrinker {
                         > 2;
     }
 
-    /** A rhythm has many events, so whole kinds and the later half go first. */
+    /** A rhythm has many events, as has a chain, so the later ones, whole kinds and all faults of a node go first. */
     private static Stream<List<Event>> withoutMany(List<Event> events) {
         Stream<List<Event>> kinds = events.stream()
                 .map(Event::getClass)
                 .distinct()
                 .map(kind ->
                         events.stream().filter(one -> !kind.isInstance(one)).toList());
-        return Stream.concat(Stream.of(events.subList(0, events.size() / 2)), kinds)
+        Stream<List<Event>> firstParts =
+                Stream.of(events.subList(0, events.size() / 2), events.subList(0, events.size() * 3 / 4));
+        Stream<List<Event>> nodes = events.stream()
+                .filter(Event.Gauge.class::isInstance)
+                .map(one -> ((Event.Gauge) one).node())
+                .distinct()
+                .map(node -> events.stream()
+                        .filter(one -> !(one instanceof Event.Gauge gauge
+                                && gauge.node().equals(node)))
+                        .toList());
+        return Stream.of(firstParts, kinds, nodes)
+                .flatMap(some -> some)
                 .filter(some -> some.size() < events.size() - 1);
     }
 

@@ -12,6 +12,11 @@ import java.util.Optional;
 /** An incident stops paging as soon as a new silence covers all of its open alerts. */
 final class SilencesAcknowledgeIncidents implements Invariant {
     @Override
+    public boolean appliesTo(Night night) {
+        return night.all(Event.SlowReceiver.class).isEmpty();
+    }
+
+    @Override
     public Optional<Violation> check(Manual manual) {
         return manual.night.all(Event.Silence.class).stream()
                 .flatMap(silence -> stillPaging(manual, silence.span().from()).stream())

@@ -79,7 +79,8 @@ class SimulationTest {
         assertThat(kindsAfter(played -> {})).isEmpty();
         assertThat(kindsAfter(
                         played -> played.messages.removeIf(one -> one.receiver().equals("db-chat"))))
-                .containsExactly("a route is not told");
+                .containsExactly(ThreePromises.UNTOLD);
+        assertThat(kindsAfter(played -> played.guardReleases.add(900))).containsExactly("the guard acts");
         assertThat(kindsAfter(played -> played.messages.add(0, to("shop-chat", played.messages.get(0)))))
                 .contains("somebody off the route is called");
         assertThat(kindsAfter(played -> played.messages.add(0, to("db-a-phone", played.messages.get(0)))))

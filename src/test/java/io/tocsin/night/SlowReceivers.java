@@ -13,7 +13,11 @@ final class SlowReceivers {
     private SlowReceivers() {}
 
     static Night night(long seed) {
-        Night night = NightGenerator.night(seed);
+        return addTo(NightGenerator.night(seed));
+    }
+
+    static Night addTo(Night night) {
+        long seed = night.seed();
         Installation installation = night.installation();
         SplittableRandom random = new SplittableRandom(Long.reverse(seed));
         List<Event> events = new ArrayList<>(night.events());

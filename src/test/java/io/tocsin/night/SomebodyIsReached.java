@@ -1,6 +1,6 @@
 package io.tocsin.night;
 
-import static io.tocsin.night.ProblemsReachTheirRoute.PATIENCE;
+import static io.tocsin.night.ThreePromises.PATIENCE;
 
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
@@ -17,6 +17,11 @@ import java.util.stream.Stream;
  * falls due.
  */
 final class SomebodyIsReached implements Invariant {
+    @Override
+    public boolean appliesTo(Night night) {
+        return night.hasPhoneTroubles() && night.all(Event.ContactMethod.class).isEmpty();
+    }
+
     @Override
     public Optional<Violation> check(Manual manual) {
         return Problem.of(manual.night).stream()

@@ -2,6 +2,7 @@ package io.tocsin.night;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.GroupLink;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Severity;
@@ -43,15 +44,36 @@ final class Transcript {
     final List<PassedOn> refusedPasses = new ArrayList<>();
     final List<LateAnswer> lateAnswers = new ArrayList<>();
 
-    final List<OutageResponse> outageResponses = new ArrayList<>();
+    final List<PressedSilence> pressedSilences = new ArrayList<>();
+
+    /** The outages that somebody has resolved by hand. */
+    final List<History> resolvedByHand = new ArrayList<>();
+
+    /** The seconds at which the guard has released alerts. */
+    final List<Integer> guardReleases = new ArrayList<>();
 
     /**
-     * A response to an outage that the product accepted.
+     * What the author of a response had seen.
      *
-     * @param servers those that the outage listed then, also as back
+     * @param given when the product got the response
+     * @param via the receiver in whose message it was given; null for the API
+     * @param until the last second whose messages count
      * @param team the one to which the author's account is limited; null if it is not
      */
-    record OutageResponse(int at, Event.OutageResponse.Kind kind, History alert, List<String> servers, String team) {}
+    record Sight(int given, String via, int until, String team) {
+        static Sight ofApi(int at) {
+            return new Sight(at, null, at, null);
+        }
+    }
+
+    /** A silence that was made from an alert, as the button does. */
+    record PressedSilence(Event.Silence silence, History alert) {
+        boolean matches(History other, int at) {
+            return silence.span().contains(at)
+                    && alert.hasKeyOf(other)
+                    && (alert.isCritical(silence.span().from()) || !other.isCritical(at));
+        }
+    }
 
     /** An action of a scenario's timeline, with its value. */
     record Input(int at, String action, Object value) {}
@@ -77,6 +99,25 @@ final class Transcript {
                     && sent.reason() != Reason.CONSEQUENCES;
         }
 
+        /** Whether it tells of alerts that stand, also if it wakes nobody. */
+        boolean tells() {
+            return change() != ChangeKind.RESOLVED;
+        }
+
+        boolean isCritical() {
+            return sent.alert().severity() == Severity.CRITICAL;
+        }
+
+        /** The id of the alert that it names as the likely cause; null if it names none. */
+        String likelyCause() {
+            return GroupLink.of(sent.alert()).causeId();
+        }
+
+        /** Whether a resolution names alerts that are not back yet. */
+        boolean saysWhatStillFails() {
+            return GroupLink.of(sent.alert()).afterword() != null;
+        }
+
         @Override
         public String toString() {
             return receiver + " gets \"" + change().wire() + " " + alert + "\" at " + Span.clock(at);
@@ -90,14 +131,15 @@ final class Transcript {
      * @param receiver whose message was answered
      * @param sureUntil earlier than the end of the span if somebody else may have withdrawn or shortened it
      */
-    record Acknowledgement(Span span, History alert, String receiver, int sureUntil) {
+    record Acknowledgement(Span span, History alert, String receiver, int sureUntil, Sight sight) {
         Acknowledgement(Span span, History alert, String receiver) {
-            this(span, alert, receiver, span.until());
+            this(span, alert, receiver, span.until(), Sight.ofApi(span.from()));
         }
 
         /** The same, ending at some time between two. */
         Acknowledgement ending(int earliest, int latest) {
-            return new Acknowledgement(new Span(span.from(), latest), alert, receiver, Math.min(sureUntil, earliest));
+            return new Acknowledgement(
+                    new Span(span.from(), latest), alert, receiver, Math.min(sureUntil, earliest), sight);
         }
     }
 
@@ -150,6 +192,23 @@ final class Transcript {
 
         boolean isCritical(int at) {
             return at(at).severity() == Severity.CRITICAL;
+        }
+
+        /** When its severity has last changed by a time; 0 if it has not. */
+        int severitySince(int at) {
+            int since = 0;
+            for (int i = 1; i < revisions.size() && revisions.get(i).at <= at; i++) {
+                if (revisions.get(i).alert.severity()
+                        != revisions.get(i - 1).alert.severity()) {
+                    since = revisions.get(i).at;
+                }
+            }
+            return since;
+        }
+
+        /** Whether both have the same type and subject. */
+        boolean hasKeyOf(History other) {
+            return first.key().equals(other.first.key());
         }
 
         boolean isEverCritical() {

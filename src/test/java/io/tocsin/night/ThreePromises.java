@@ -1,0 +1,237 @@
+package io.tocsin.night;
+
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Incident;
+import io.tocsin.night.Manual.Route;
+import io.tocsin.night.Transcript.History;
+import io.tocsin.night.Transcript.Message;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the manual promises of every critical problem, apart from the {@link Exemptions}:
+ *
+ * <ol>
+ *   <li>Its route hears of it, in a message that names or counts it.
+ *   <li>A response covers only what its author was shown.
+ *   <li>"Resolved" is never the last word while it still fails.
+ * </ol>
+ *
+ * The check reads what receivers got and what people did. It never asks the product why it has held an alert back.
+ */
+final class ThreePromises implements Invariant {
+    /** The seconds that a message may take beyond its group: a cause that is pending, and the next scrape. */
+    static final int PATIENCE = 60;
+
+    static final String UNTOLD = "a route is not told";
+    static final String NOT_SHOWN = "a response covers what was not shown";
+    static final String LAST_WORD = "resolved is the last word";
+
+    /** An incident or a call cannot be told of a further alert quietly, so it stands for its group this long. */
+    private static final int UNNAMED = 5 * Span.MINUTE;
+
+    private enum Thread {
+        OPEN,
+        ANSWERED,
+        ENDED
+    }
+
+    @Override
+    public Optional<Violation> check(Manual manual) {
+        Check check = new Check(manual, manual.shown, manual.responses, new HashMap<>(), new IdentityHashMap<>());
+        return Problem.of(manual.night).stream()
+                .flatMap(problem -> check.firstViolation(problem).stream())
+                .findFirst();
+    }
+
+    /**
+     * @param inboxes by the name in a row, the messages that have told it of alerts
+     * @param sequels by message, what its receiver got later in the same thread, or in that of a cause which has reused it
+     */
+    private record Check(
+            Manual manual,
+            Shown shown,
+            Acknowledgements responses,
+            Map<String, List<Message>> inboxes,
+            Map<Message, List<Message>> sequels) {
+        Optional<Violation> firstViolation(Problem problem) {
+            Map<String, Violation> waiting = Map.of();
+            for (int at :
+                    manual.closeMoments(problem.span().from(), problem.span().until())) {
+                for (Violation one : waiting.values()) {
+                    if (at > one.during().until()) {
+                        return Optional.of(one);
+                    }
+                }
+                History alert = problem.alert(manual.transcript, at);
+                Map<String, Violation> still = new HashMap<>();
+                // an alert that flaps is open during the hold of its next return
+                if (alert != null && at >= problem.span().from() + manual.night.hold(alert.type(), 0)) {
+                    for (Route route : manual.standing(alert, at).routes()) {
+                        for (String name : route.receivers()) {
+                            String kind = brokenPromise(name, alert, at);
+                            if (kind != null) {
+                                String text = problem.name() + ", and " + name + " does not know";
+                                Span allowed = new Span(at, at + PATIENCE + longestWait(at));
+                                still.put(
+                                        name, waiting.getOrDefault(name, Violation.missing(kind, text, name, allowed)));
+                            }
+                        }
+                    }
+                }
+                waiting = still;
+            }
+            return Optional.empty();
+        }
+
+        /** The cause may wait in a group of its own row. */
+        private int longestWait(int at) {
+            return manual.night.table(at).stream()
+                    .mapToInt(row -> row.delay() + Math.max(row.groupWait(), Row.DEFAULT_GROUP_WAIT))
+                    .reduce(Row.DEFAULT_GROUP_WAIT, Math::max);
+        }
+
+        /** Null if all three are kept for a name at a time. */
+        private String brokenPromise(String name, History alert, int at) {
+            List<Message> inbox =
+                    inbox(name).stream().takeWhile(one -> one.at() <= at).toList();
+            List<History> alerts = Exemptions.withStandIns(manual, alert, at);
+            if (inbox.stream().anyMatch(message -> alerts.stream().anyMatch(one -> standsFor(message, one, inbox, at)))
+                    || Exemptions.apply(manual, alert, at)
+                    || manual.hasFailingPhone(name, at)
+                    || responses.mayBeSilencedWithServers(alert, at)) {
+                return null;
+            }
+            if (isResolvedTheLastWord(inbox, alerts, at)) {
+                return LAST_WORD;
+            }
+            if (responses.mayCover(alert, at)) {
+                return null;
+            }
+            boolean answered = inbox.stream().anyMatch(one -> one.alert().isOpen(at) && isAnswered(one, at));
+            return answered ? NOT_SHOWN : UNTOLD;
+        }
+
+        /** What a slow receiver will get counts once it is planned. */
+        private List<Message> inbox(String name) {
+            return inboxes.computeIfAbsent(
+                    name,
+                    any -> all(name).stream()
+                            .filter(one -> one.tells() && manual.wentTo(one, name))
+                            .toList());
+        }
+
+        private List<Message> all(String receiver) {
+            return manual.night.isEverSlow(receiver) ? manual.planned() : manual.transcript.messages;
+        }
+
+        /** Whether a message that has come keeps the first promise for an alert. */
+        private boolean standsFor(Message message, History alert, List<Message> inbox, int at) {
+            History about = message.alert();
+            boolean pager = Installation.isPager(message.receiver());
+            if (message.change() == ChangeKind.ACKNOWLEDGED || !message.isCritical() && !roseOutsideItsHours(message)) {
+                return false;
+            }
+            if (about == alert && (message.calls() || pager)) {
+                return thread(message, at) == Thread.OPEN || !pager && thread(message, at) == Thread.ANSWERED;
+            }
+            if (about == alert) {
+                // a quiet message relies on another one to wake somebody
+                return inbox.stream()
+                        .anyMatch(loud ->
+                                loud.calls() && manual.mayShareAFault(loud.alert(), alert) && rings(loud, alert, at));
+            }
+            boolean includes = shown.names(message, alert)
+                    || shown.isInWave(message, alert)
+                    || pager && manual.mayCause(about, alert)
+                    || pager
+                            && at < Math.max(alert.firedAt, alert.severitySince(at)) + UNNAMED
+                            && manual.mayShareAFault(about, alert);
+            return includes && !about.hasKeyOf(alert) && rings(message, alert, at);
+        }
+
+        /** Whether a message still asks for a response, or its repair may yet help another alert. An incident stays open meanwhile. */
+        private boolean rings(Message message, History other, int at) {
+            if (!message.alert().isOpen(at)) {
+                return Exemptions.waitsAfter(manual, message.alert(), other, at)
+                        && (!Installation.isPager(message.receiver()) || thread(message, at) != Thread.ENDED);
+            }
+            return thread(message, at) != Thread.ENDED && !isAnswered(message, at);
+        }
+
+        private boolean isAnswered(Message message, int at) {
+            History alert = message.alert();
+            // whoever has passed an alert on gets no message that its acknowledgement is over
+            boolean passedOn = manual.transcript.passedOn.stream()
+                    .anyMatch(pass -> pass.at() <= at && pass.by().equals(Installation.person(message.receiver())));
+            return thread(message, at) == Thread.ANSWERED && !passedOn
+                    || alert.at(at).acknowledged()
+                    || manual.transcript.pressedSilences.stream().anyMatch(one -> one.matches(alert, at))
+                    || manual.standing(alert, at).silenced();
+        }
+
+        /** A row gets no change of severity outside its hours, and no second first message when they begin again. */
+        private boolean roseOutsideItsHours(Message call) {
+            return call.alert().revisions.stream()
+                    .anyMatch(one -> one.change() == ChangeKind.RAISED
+                            && manual.standing(call.alert(), one.at()).routes().stream()
+                                    .flatMap(route -> route.receivers().stream())
+                                    .noneMatch(name -> manual.wentTo(call, name)));
+        }
+
+        /** What the receiver of a message has last heard of its alert or incident. */
+        private Thread thread(Message message, int at) {
+            Thread state = Thread.OPEN;
+            for (Message later : sequel(message)) {
+                if (later.at() <= at && later.thread().equals(message.thread())) {
+                    if (later.change() == ChangeKind.RESOLVED) {
+                        return Thread.ENDED;
+                    }
+                    state = later.change() == ChangeKind.ACKNOWLEDGED
+                            ? Thread.ANSWERED
+                            : later.calls() ? Thread.OPEN : state;
+                }
+            }
+            return state;
+        }
+
+        private List<Message> sequel(Message message) {
+            return sequels.computeIfAbsent(
+                    message,
+                    any -> all(message.receiver()).stream()
+                            .dropWhile(one -> one != message)
+                            .filter(one -> one.receiver().equals(message.receiver()))
+                            .filter(one -> one.thread().equals(message.thread()) || reuses(one, message))
+                            .toList());
+        }
+
+        private static boolean reuses(Message ofCause, Message message) {
+            return !Installation.isPager(message.receiver())
+                    && ofCause.alert().firedAt >= message.decidedAt()
+                    && Incident.of(ofCause.sent().alert()).continues().contains(message.thread());
+        }
+
+        /** Whether all that has told somebody of an alert was called resolved since it fired, without a word about what still fails. */
+        private boolean isResolvedTheLastWord(List<Message> inbox, List<History> alerts, int at) {
+            List<Message> told = inbox.stream()
+                    .filter(message -> message.alert().endedAt > alerts.get(0).firedAt)
+                    .filter(message ->
+                            alerts.stream().anyMatch(one -> message.alert() == one || shown.names(message, one)))
+                    .toList();
+            return !told.isEmpty()
+                    && told.stream()
+                            .allMatch(message -> ends(message, at)
+                                    .anyMatch(
+                                            end -> Installation.isPager(end.receiver()) || !end.saysWhatStillFails()));
+        }
+
+        /** The resolution of a message, or of a cause that has reused it. */
+        private Stream<Message> ends(Message message, int at) {
+            return sequel(message).stream().filter(end -> end.at() <= at && end.change() == ChangeKind.RESOLVED);
+        }
+    }
+}
