@@ -146,6 +146,18 @@ class LostPagesTest {
         assertNoViolation();
     }
 
+    /** The machines make a second outage, while their switch is still a part of the first. */
+    @Test
+    void acknowledgedExportersHideNoSwitchOfTheOutageThatFollows() {
+        row("shop", "shop-pager", null);
+        behindOneSwitch(20, 21);
+        stop(servers(16, 21), 600);
+        die(servers(1, 1), 603);
+        events.add(new Event.Answer(new Span(780, 780), 0, 0));
+        die(servers(16, 21), 804);
+        assertNoViolation();
+    }
+
     @Test
     void promiseAboutResponsesCanFail() {
         row("db", "db-oncall", null);

@@ -91,7 +91,7 @@ record OutageAdmission(AlertRegistry alerts, NodeLosses losses, OutageResponses 
 
     /**
      * The ids of the racks, routers and the like that stand for servers which an outage has left out. If they were its consequences, it
-     * would hide those servers after all.
+     * would hide those servers after all, also if these have made an outage of their own.
      *
      * @param single the lost nodes that belong to no outage
      * @param current all outages that are not over
@@ -103,7 +103,9 @@ record OutageAdmission(AlertRegistry alerts, NodeLosses losses, OutageResponses 
             return Set.of();
         }
         Set<String> ids = new HashSet<>();
-        single.stream()
+        Stream.concat(
+                        single.stream(),
+                        current.stream().filter(other -> other != outage).flatMap(other -> other.down.stream()))
                 .map(node -> losses.of(node, now))
                 .filter(loss -> loss != null && hasFiredAfter(loss.life(), closed) && losses.counts(loss, now))
                 .forEach(loss -> losses.linkedCausesOf(loss).forEach(cause -> ids.add(cause.id())));
