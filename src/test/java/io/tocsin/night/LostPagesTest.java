@@ -159,6 +159,13 @@ class LostPagesTest {
     }
 
     @Test
+    void teamThatKnowsStoppedExportersAsAWarningIsToldWhenTheyAreCritical() {
+        row("shop", "shop-oncall", null);
+        stop(servers(17, 22), 600);
+        assertNoViolation();
+    }
+
+    @Test
     void promiseAboutResponsesCanFail() {
         row("db", "db-oncall", null);
         fails("n1", Layer.CACHE, 600, END);

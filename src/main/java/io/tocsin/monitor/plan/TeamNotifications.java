@@ -13,6 +13,8 @@ import io.tocsin.model.WayKind;
 import io.tocsin.monitor.plan.Notice.News;
 import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.oncall.Recipients;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -186,13 +188,21 @@ public final class TeamNotifications {
         // what has waited for an earlier critical consequence was withdrawn when only lesser ones were left
         Predicate<String> mayBeWithdrawn =
                 one -> !lesser.receivers().contains(one) && !routed.delay(one).isZero();
-        receivers.removeIf(one ->
-                notices.heard().contains(one) && lesser.morning(one, notices.now) == null && !mayBeWithdrawn.test(one));
+        receivers.removeIf(one -> notices.heard().contains(one)
+                && !knowsOnlyTheWarning(one)
+                && lesser.morning(one, notices.now) == null
+                && !mayBeWithdrawn.test(one));
         receivers.removeAll(own);
         others(routed).stream()
                 .filter(other -> other.severity() == Severity.CRITICAL)
                 .forEach(other -> receivers.removeAll(other.receivers()));
         add(routed, receivers, affected(null), Occasion.CHANGE);
+    }
+
+    /** Whether the last message to a receiver is from before the cause rose, as when stopped exporters were only a warning. */
+    private boolean knowsOnlyTheWarning(String receiver) {
+        Instant last = notices.life.tracking().group().mentions().messages().get(receiver);
+        return last != null && last.isBefore(notices.life.severeSince().truncatedTo(ChronoUnit.MICROS));
     }
 
     /** An escalation comes before the end of the acknowledgement that it brings, and whoever asks for it is not called. */
