@@ -133,7 +133,9 @@ public final class Justifications {
         if (direct == null) {
             return false;
         }
-        if (exceptions.standsFor(direct.alert(), life.alert())) {
+        // that a rack is silent adds nothing to the losses of its nodes, each of which needs a justification of its own
+        boolean sumsUp = life.alert().alertType().equals("nodes_silent") && isAboutSeveral(direct.alert());
+        if (sumsUp || exceptions.standsFor(direct.alert(), life.alert())) {
             return true;
         }
         Life cause = direct;
