@@ -103,11 +103,11 @@ class LostPagesTest {
 
     @Test
     void flappingCacheDelaysNoPageOfItsSite() {
-        for (int from = 600; from < 1100; from += 110) {
+        for (int from = 600; from < 1000; from += 110) {
             fails("n1", Layer.CACHE, from, from + 60);
         }
-        fails("n1", Layer.CACHE, 1150, END);
-        fails("n1", Layer.PROBE, 1200, END);
+        fails("n1", Layer.CACHE, 1040, END);
+        fails("n1", Layer.PROBE, 1090, END);
         assertNoViolation();
     }
 
@@ -120,7 +120,15 @@ class LostPagesTest {
     }
 
     @Test
-    void acknowledgedExportersHideNoDeathOfTheirMachines() {
+void silenceOfStoppedExportersWithoutASeverityHidesNoDeathEither() {
+stop(servers(1, 6), 600);
+events.add(new Event.Press(new Span(700, 700), true, 1, 0));
+die(servers(1, 6), 800);
+assertNoViolation();
+}
+
+@Test
+void acknowledgedExportersHideNoDeathOfTheirMachines() {
         stop(servers(1, 6), 600);
         press(1100, 0);
         die(servers(1, 6), 1300);

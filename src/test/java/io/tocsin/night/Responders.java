@@ -166,15 +166,16 @@ final class Responders {
                 && isAccepted(forTeam, "ack", written.put("for", BUTTON_SILENCE + "s"), at)) {
             transcript.acknowledgements.add(new Acknowledgement(span, alert, via, span.until(), sight));
         } else {
-            silence(alert, span, silence);
+            // a silence from an earlier release, or from the command line, may name an outage without its severity
+silence(alert, span, press.choice() % 2 == 0 || !Manual.standsForServers(alert), silence);
         }
     }
 
-    /** Silences an alert by its subject, and a warning only as a warning. */
-    private void silence(History alert, Span span, Consumer<Event.Silence> silence) {
+    /** @param bySeverity whether a warning is silenced only as a warning */
+private void silence(History alert, Span span, boolean bySeverity, Consumer<Event.Silence> silence) {
         List<Match> matchers = new ArrayList<>(Match.of("alertname", alert.type()));
         matchers.addAll(Match.of("subject", alert.first.subject()));
-        if (!alert.isCritical(span.from())) {
+        if (bySeverity && !alert.isCritical(span.from())) {
             matchers.addAll(Match.of("severity", "info", "warning"));
         }
         Event.Silence made = new Event.Silence(span, matchers);
@@ -221,7 +222,7 @@ final class Responders {
                     transcript.resolvedByHand.add(alert);
                 }
             }
-            case SILENCE -> silence(alert, event.span(), silence);
+            case SILENCE -> silence(alert, event.span(), true, silence);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.tocsin.night;
 
+import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Outage;
@@ -95,7 +96,7 @@ final class Shown {
     private List<Message> findSeen(Sight sight, List<History> answered) {
         if (sight.via() == null) {
             return manual.planned().stream()
-                    .filter(one -> one.decidedAt() <= sight.until() && one.tells())
+                    .filter(one -> came(one, sight))
                     .filter(one -> answered.stream()
                             .anyMatch(alert -> alert.hasKeyOf(one.alert())
                                     || one.alert().isOpen(sight.until())
@@ -104,7 +105,7 @@ final class Shown {
                     .toList();
         }
         List<Message> got = manual.transcript.messages.stream()
-                .filter(one -> one.receiver().equals(sight.via()) && one.at() <= sight.until() && one.tells())
+                .filter(one -> one.receiver().equals(sight.via()) && came(one, sight))
                 .toList();
         Set<History> alerts = new HashSet<>(answered);
         for (int known = 0; known < alerts.size(); ) {
@@ -121,7 +122,12 @@ final class Shown {
         return got.stream().filter(one -> alerts.contains(one.alert())).toList();
     }
 
-    /** Whether an alert began within five minutes of one about several servers, or of a loss that a message about that one shows. */
+    /** The echo of an acknowledgement may name more than its author knew. */
+private static boolean came(Message message, Sight sight) {
+ return message.tells() && message.at() <= sight.until() && (message.change() != ChangeKind.ACKNOWLEDGED || message.at() < sight.given());
+}
+
+/** Whether an alert began within five minutes of one about several servers, or of a loss that a message about that one shows. */
     boolean isInWave(Message message, History alert) {
         if (!Manual.standsForServers(message.alert()) || !manual.mayCause(message.alert(), alert)) {
             return false;
