@@ -43,8 +43,10 @@ public enum Feature {
     ACCOUNT_MATCHERS(28, "accounts with matchers, or acknowledging for a named team"),
     /** The query {@code team-choices}. */
     TEAM_CHOICES_QUERY(28, "this query"),
+    /** An earlier release takes it for a label that no alert has, and would page in spite of the silence. */
+    SEVERITY_MATCHER(31, "matchers on " + LabelMatcher.SEVERITY),
     /** All that rules, tables and scenarios can say. Raise its version in each release that adds to that. */
-    RULE_LANGUAGE(30, "the rules of this release");
+    RULE_LANGUAGE(31, "the rules of this release");
 
     private final int schema;
     private final String words;

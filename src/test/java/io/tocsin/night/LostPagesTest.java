@@ -120,15 +120,15 @@ class LostPagesTest {
     }
 
     @Test
-void silenceOfStoppedExportersWithoutASeverityHidesNoDeathEither() {
-stop(servers(1, 6), 600);
-events.add(new Event.Press(new Span(700, 700), true, 1, 0));
-die(servers(1, 6), 800);
-assertNoViolation();
-}
+    void silenceOfStoppedExportersWithoutASeverityHidesNoDeathEither() {
+        stop(servers(1, 6), 600);
+        events.add(new Event.Press(new Span(700, 700), true, 1, 0));
+        die(servers(1, 6), 800);
+        assertNoViolation();
+    }
 
-@Test
-void acknowledgedExportersHideNoDeathOfTheirMachines() {
+    @Test
+    void acknowledgedExportersHideNoDeathOfTheirMachines() {
         stop(servers(1, 6), 600);
         press(1100, 0);
         die(servers(1, 6), 1300);

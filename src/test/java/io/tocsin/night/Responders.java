@@ -167,12 +167,12 @@ final class Responders {
             transcript.acknowledgements.add(new Acknowledgement(span, alert, via, span.until(), sight));
         } else {
             // a silence from an earlier release, or from the command line, may name an outage without its severity
-silence(alert, span, press.choice() % 2 == 0 || !Manual.standsForServers(alert), silence);
+            silence(alert, span, press.choice() % 2 == 0 || !Manual.standsForServers(alert), silence);
         }
     }
 
     /** @param bySeverity whether a warning is silenced only as a warning */
-private void silence(History alert, Span span, boolean bySeverity, Consumer<Event.Silence> silence) {
+    private void silence(History alert, Span span, boolean bySeverity, Consumer<Event.Silence> silence) {
         List<Match> matchers = new ArrayList<>(Match.of("alertname", alert.type()));
         matchers.addAll(Match.of("subject", alert.first.subject()));
         if (bySeverity && !alert.isCritical(span.from())) {

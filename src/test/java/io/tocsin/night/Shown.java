@@ -1,7 +1,7 @@
 package io.tocsin.night;
 
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Alert;
+import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Outage;
 import io.tocsin.night.Transcript.History;
@@ -123,11 +123,13 @@ final class Shown {
     }
 
     /** The echo of an acknowledgement may name more than its author knew. */
-private static boolean came(Message message, Sight sight) {
- return message.tells() && message.at() <= sight.until() && (message.change() != ChangeKind.ACKNOWLEDGED || message.at() < sight.given());
-}
+    private static boolean came(Message message, Sight sight) {
+        return message.tells()
+                && message.at() <= sight.until()
+                && (message.change() != ChangeKind.ACKNOWLEDGED || message.at() < sight.given());
+    }
 
-/** Whether an alert began within five minutes of one about several servers, or of a loss that a message about that one shows. */
+    /** Whether an alert began within five minutes of one about several servers, or of a loss that a message about that one shows. */
     boolean isInWave(Message message, History alert) {
         if (!Manual.standsForServers(message.alert()) || !manual.mayCause(message.alert(), alert)) {
             return false;

@@ -133,7 +133,8 @@ final class ThreePromises implements Invariant {
         private boolean standsFor(Message message, History alert, List<Message> inbox, int at) {
             History about = message.alert();
             boolean pager = Installation.isPager(message.receiver());
-            if (message.change() == ChangeKind.ACKNOWLEDGED || !message.isCritical() && !(about == alert && roseOutsideItsHours(message))) {
+            if (message.change() == ChangeKind.ACKNOWLEDGED
+                    || !message.isCritical() && !(about == alert && roseOutsideItsHours(message))) {
                 return false;
             }
             if (about == alert && (message.calls() || pager)) {

@@ -25,6 +25,7 @@ final class ExceptionCheck {
             "label_varies",
             "member_problem",
             "node_clock",
+            "page_held_back",
             "rule_quarantined",
             "rules_rejected",
             "similar_nodes",

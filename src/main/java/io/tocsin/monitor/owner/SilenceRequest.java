@@ -71,6 +71,9 @@ final class SilenceRequest {
             if (matcher.name().equals(LabelMatcher.ALERT_ID)) {
                 needed.add(Feature.SILENCE_OF_ALERTS);
             }
+            if (matcher.name().equals(LabelMatcher.SEVERITY)) {
+                needed.add(Feature.SEVERITY_MATCHER);
+            }
             if (matcher.name().startsWith(SentLabels.PREFIX)) {
                 needed.add(Feature.SENT_LABELS);
             }
