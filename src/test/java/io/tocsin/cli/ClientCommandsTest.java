@@ -498,6 +498,45 @@ class ClientCommandsTest {
         assertThat(cli.ask(api, "oncall", "take", "18:00").err()).contains("or until 18:00");
     }
 
+    private Result silenceAtFourPastThree(String from, String until) {
+        api.answer("/-/healthy", 200, "{}");
+        api.answer(
+                "/api/v1/silences",
+                201,
+                "{\"id\":\"s\",\"state\":\"active\",\"alerts\":1,\"ends_at\":\"2026-01-02T07:00:00Z\"}");
+        return cli.ask(api, "silence", "add", "team=db", "--from", from, "--until", until);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "03:00, true",
+        "2:05, true",
+        "fri 03:00, true",
+        "02:04, false",
+        "03:04, false",
+        "04:00, false",
+        "tomorrow 03:00, false",
+        "soon, false"
+    })
+    void silenceFromATimeThatHasJustPassedBeginsNow(String from, boolean meansNow) {
+        Result result = silenceAtFourPastThree(from, "07:00");
+
+        assertThat(result.code()).as(result.err()).isZero();
+        assertThat(result.err().contains(from + " has just passed, so the silence begins now"))
+                .isEqualTo(meansNow);
+        assertThat(api.requests.get(api.requests.size() - 1).contains("starts_at"))
+                .isEqualTo(!meansNow);
+    }
+
+    @Test
+    void silenceWhoseWholeTimeHasJustPassedIsRefused() {
+        Result result = silenceAtFourPastThree("02:30", "03:00");
+
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.err()).contains("nothing is silenced", "--from \"2026-01-03 02:30 UTC\"");
+        assertThat(api.requests).noneMatch(request -> request.contains("/api/v1/silences"));
+    }
+
     @Test
     void optionsBeforeTheSubcommandOfOncallApplyToo() {
         api.answer("/api/v1/oncall/takeovers", 200, TAKEOVER);

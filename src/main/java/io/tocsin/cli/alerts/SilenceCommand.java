@@ -13,6 +13,9 @@ import io.tocsin.cli.output.ServerTimes;
 import io.tocsin.cli.output.Table;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Text;
+import io.tocsin.model.TimeParser;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -38,6 +41,7 @@ public final class SilenceCommand extends CommandGroup {
     private static final String PREVIEW = "/api/v1/silence-preview";
     private static final String NO_NODE =
             "warning: it matches no known node; compare the name with Nodes in the web UI";
+    private static final Duration JUST_PASSED = Duration.ofHours(1);
     private static final Pattern SHORT_NODE = Pattern.compile("node=(\"?)([\\w-]+)\\1");
 
     /** The command {@code silence add}. */
@@ -77,7 +81,7 @@ public final class SilenceCommand extends CommandGroup {
                 names = "--from",
                 paramLabel = "TIME",
                 description =
-                        "Beginning of the silence, such as 22:00, \"sat 22:00\" or \"2026-12-28 09:00\", in the server's time_zone. Default: now.")
+                        "Beginning of the silence, such as 22:00, \"sat 22:00\" or \"2026-12-28 09:00\", in the server's time_zone. A time that passed less than an hour ago means now. Default: now.")
         private String from;
 
         @Option(
@@ -123,7 +127,7 @@ public final class SilenceCommand extends CommandGroup {
             body.put("created_by", actor.name(terminal)).put("comment", comment);
             Json.putIfSet(body, "for", duration);
             Json.putIfSet(body, "ends_at", until);
-            Json.putIfSet(body, "starts_at", from);
+            Json.putIfSet(body, "starts_at", from == null || hasJustPassed(from) ? null : from);
             if (!byMatchers) {
                 return selection.apply(AlertSelection.Action.SILENCE, matchers, body, api(), reply);
             }
@@ -149,6 +153,39 @@ public final class SilenceCommand extends CommandGroup {
                 Json.texts(silence.path("warnings")).forEach(warning -> reply.note("warning: " + warning));
             }
             return 0;
+        }
+
+        /** Whether a beginning means now, as 23:00 does at 23:12. The member would take it for tomorrow. Says so if it does. */
+        private boolean hasJustPassed(String beginning) {
+            // any response tells the zone
+            api().request("/-/healthy");
+            TimeParser times =
+                    new TimeParser(api().times().zone(), terminal.clock().instant());
+            Instant passed;
+            Instant next;
+            Instant end;
+            try {
+                passed = times.past("--from", beginning);
+                next = times.start("--from", beginning);
+                end = until == null ? Instant.MAX : times.end("--until", until, passed);
+            } catch (IllegalArgumentException leftToTheMember) {
+                return false;
+            }
+            boolean isAhead = passed.isAfter(times.now());
+            if (isAhead
+                    || !next.isAfter(times.now())
+                    || !passed.plus(JUST_PASSED).isAfter(times.now())) {
+                return false;
+            }
+            String later = "--from \"" + times.text(next) + "\"";
+            if (!end.isAfter(times.now())) {
+                // from now until that time would be nearly a day
+                throw Exit.failure("the time from " + beginning + " until " + until
+                        + " has just passed, so nothing is silenced;" + " for the next such time, write " + later);
+            }
+            reply.note(
+                    beginning + " has just passed, so the silence begins now; for the next such time, write " + later);
+            return true;
         }
 
         /** Completes {@code node=db-2} to {@code node=db-2.example.org}, unless a node has the short name itself. */
