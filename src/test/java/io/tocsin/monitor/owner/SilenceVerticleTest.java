@@ -88,6 +88,7 @@ class SilenceVerticleTest {
             13 ; 21 ; __alert_id__=~a-1|b-1    ; silences of selected alerts
             13 ; 21 ; "disk name"=sda          ; matchers with a quoted name
             21 ; 22 ; sent.severity=page       ; matchers on sent.NAME
+            30 ; 31 ; __severity__=warning     ; matchers on __severity__
             21 ; 22 ; id=~a{8}b{4}c{4}d{4}e{12} ; expressions with so many repetitions
             """)
     void silenceThatAnOlderMemberCannotHonourIsRefusedUntilItsUpgrade(
