@@ -5,6 +5,7 @@ import static io.tocsin.night.Span.MINUTE;
 import io.tocsin.night.Transcript.History;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * When five servers die in one instant, nobody is called about any one of them while they are all down. Servers whose own alerts would
@@ -40,6 +41,7 @@ final class OutagesAreOneProblem implements Invariant {
                         && outage.nodes().contains(alert.node())
                         // a quorum keeps its nodes
                         && !manual.night.installation().quorum().contains(alert.node())
+                        && !leavesItsOutage(manual, alert)
                         && span.contains(alert.firedAt)
                         && alert.firedAt <= detected
                         && manual.moments(alert.firedAt, detected).stream().allMatch(at -> counts(manual, alert, at)))
@@ -59,6 +61,18 @@ final class OutagesAreOneProblem implements Invariant {
                 .filter(call -> call.calls() && failures.contains(call.alert()) && span.contains(call.decidedAt()))
                 .findFirst()
                 .map(call -> Violation.unwanted("a server of an outage is notified by itself", call));
+    }
+
+    /** A server that still answered when somebody responded to its outage leaves that when it dies. */
+    private static boolean leavesItsOutage(Manual manual, History failure) {
+        return Stream.concat(
+                        manual.transcript.acknowledgements.stream()
+                                .map(ack -> ack.span().from()),
+                        manual.transcript.pressedSilences.stream()
+                                .map(pressed -> pressed.silence().span().from()))
+                .anyMatch(at -> at < failure.firedAt
+                        && !manual.night.reports(failure.node(), at)
+                        && !manual.night.isDead(failure.node(), at));
     }
 
     private static boolean isBelowAnOutage(History place, Manual manual) {

@@ -168,7 +168,7 @@ final class PreferencesHold implements Invariant {
                 String kind, Problem problem, Message earlier, Event.ContactMethod method, Span span, int from) {
             boolean called = manual.transcript.messages.stream()
                     .anyMatch(one -> one.alert() == earlier.alert()
-                            && one.calls()
+                            && (one.calls() || one.sent().isQuiet())
                             && one.receiver().equals(method.receiver())
                             && from <= one.at()
                             && one.at() <= span.until());
