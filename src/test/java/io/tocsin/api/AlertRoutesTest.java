@@ -170,7 +170,14 @@ class AlertRoutesTest {
 
         assertThat(why.fieldNames())
                 .containsExactly(
-                        "alert_id", "alert", "rule_hash", "because", "suppressed_by", "transitions", "notifications");
+                        "alert_id",
+                        "alert",
+                        "rule_hash",
+                        "because",
+                        "group",
+                        "suppressed_by",
+                        "transitions",
+                        "notifications");
         JsonObject because = why.getJsonArray("because").getJsonObject(0);
         assertThat(because.fieldNames())
                 .containsExactly(

@@ -585,6 +585,16 @@ public final class Lifecycle {
                 .decision();
     }
 
+    /** The last word of the messages that a cause has taken over is that it has resolved, so whoever has responded is notified again. */
+    private static void endAcksWithCause(AlertUpdate update, Cause cause) {
+        if (update.ack != null) {
+            endAck(update, cause, "the acknowledgement by " + update.ack.by() + " has ended with the cause");
+        }
+        if (!update.teamAcks().given().isEmpty()) {
+            update.expireTeamAcks();
+        }
+    }
+
     private static Decision suppress(AlertUpdate update, Signal.Suppress signal, Instant now) {
         Suppression before = update.suppression;
         Suppression next = signal.suppression();
@@ -594,12 +604,8 @@ public final class Lifecycle {
         if (next == null) {
             update.setHistory(update.history.steady());
             update.suppression = null;
-            if (update.ack != null && before.kind() == Suppression.Kind.CONSEQUENCE && update.hasLostItsMessages()) {
-                // the last word of those messages is that the cause has resolved
-                endAck(
-                        update,
-                        signal.cause(),
-                        "the acknowledgement by " + update.ack.by() + " has ended with the cause");
+            if (before.kind() == Suppression.Kind.CONSEQUENCE && update.hasLostItsMessages()) {
+                endAcksWithCause(update, signal.cause());
             }
             Interruptions.released(update, before, now);
             update.beginIncident();

@@ -133,8 +133,11 @@ public final class Justifications {
         if (direct == null) {
             return false;
         }
-        // that a rack is silent adds nothing to the losses of its nodes, each of which needs a justification of its own
-        boolean sumsUp = life.alert().alertType().equals("nodes_silent") && isAboutSeveral(direct.alert());
+        // the alert about a rack or a switch adds nothing to the losses of its nodes, each of which needs a
+        // justification of its own
+        boolean sumsUp = life.alert().alertType().equals("nodes_silent")
+                ? isAboutSeveral(direct.alert())
+                : life.alert().alertType().equals("nodes_unreachable") && Outage.isAbout(direct.alert());
         if (sumsUp || exceptions.standsFor(direct.alert(), life.alert())) {
             return true;
         }

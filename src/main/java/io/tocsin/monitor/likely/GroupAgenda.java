@@ -34,6 +34,7 @@ public final class GroupAgenda implements AlertFollower {
     private final Map<String, Set<String>> dependents = new HashMap<>();
 
     private final Set<String> fresh = new LinkedHashSet<>();
+    private final Set<String> answered = new HashSet<>();
     private final Set<String> changed = new HashSet<>();
     private final Deadlines deadlines = new Deadlines();
 
@@ -164,6 +165,16 @@ public final class GroupAgenda implements AlertFollower {
         return fresh.stream().map(alerts::life).filter(Objects::nonNull);
     }
 
+    /** Notes that an alert is acknowledged in the step that is being built. */
+    void answered(String alertId) {
+        answered.add(alertId);
+    }
+
+    /** Whether an alert was acknowledged in the step that is being built. */
+    boolean isJustAnswered(Life life) {
+        return answered.contains(life.alert().id());
+    }
+
     /** Notes that an alert is about to page, although it has neither fired nor risen. */
     public void makeFresh(String alertId) {
         fresh.add(alertId);
@@ -181,6 +192,7 @@ public final class GroupAgenda implements AlertFollower {
     /** The notifications of the step are planned. */
     public void endStep() {
         fresh.clear();
+        answered.clear();
     }
 
     /** Has an alert looked at again at an instant; null for never. */

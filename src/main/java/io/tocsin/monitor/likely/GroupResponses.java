@@ -49,6 +49,7 @@ public final class GroupResponses {
         GroupState state = life.tracking().group();
         if (!state.mentions().named().isEmpty() || !agenda.dependents(alertId).isEmpty()) {
             alerts.replaceAndStore(life.with(state.answered(given(life, scope.alternatives(), until), null)));
+            agenda.answered(alertId);
             agenda.changed(alertId);
         }
     }
@@ -82,23 +83,32 @@ public final class GroupResponses {
                         || AccountScope.of("", response.matchers()).allows(life.alert()));
     }
 
+    /** An older acknowledgement leaves alone what has paged on since, such as an alert that somebody has handed back. */
+    private boolean spreadsTo(Life answered, Life life) {
+        return (agenda.isJustAnswered(answered) || agenda.isFresh(life)) && covers(answered, life);
+    }
+
     /** Acknowledges a firing alert if the acknowledgement of another one covers it; returns whether one does. */
     boolean cover(Life life, Instant now) {
         String id = life.alert().id();
         Stream<Life> causes = links.causes(life).stream()
                 .map(cause -> CauseChain.from(cause, alerts::life).top())
-                .filter(cause -> covers(cause, life)
+                .filter(cause -> spreadsTo(cause, life)
                         && cause.alert().severity().compareTo(life.alert().severity()) >= 0
                         && routes.includes(cause, life));
         Life cause = causes.findFirst().orElse(null);
         Life answered = cause != null
                 ? cause
-                : group(life).filter(other -> covers(other, life)).findFirst().orElse(null);
+                : group(life)
+                        .filter(other -> spreadsTo(other, life))
+                        .findFirst()
+                        .orElse(null);
         if (answered == null) {
             return false;
         }
         Ack ack = answered.alert().ack();
         alerts.command(life, new Signal.ShareAck(ack, Incident.name(answered.alert())), now);
+        agenda.answered(id);
         Life after = alerts.life(id);
         OutageResponse response = answered.tracking().group().response();
         // the same person has had the messages about this alert too

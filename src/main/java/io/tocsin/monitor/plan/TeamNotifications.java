@@ -3,6 +3,7 @@ package io.tocsin.monitor.plan;
 import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
@@ -108,6 +109,26 @@ public final class TeamNotifications {
             }
         }
         tell(changes);
+        correctChannels();
+    }
+
+    /** A channel may have read of a pause while it was not on the route of the cause, and then missed its end. */
+    private void correctChannels() {
+        if (alert.state() != AlertState.FIRING
+                || alert.escalationPaused()
+                || notices.life.phase() != AlertPhase.ACTIVE) {
+            return;
+        }
+        Audience route = notices.audiences.own();
+        Set<String> receivers = new TreeSet<>(route.named(notices.routes).receivers());
+        receivers.retainAll(notices.paging().relieved());
+        receivers.removeIf(this::pages);
+        notices.all().forEach(one -> receivers.remove(one.receiver()));
+        add(
+                route,
+                receivers,
+                new News(ChangeKind.ACK_EXPIRED, "no acknowledgement covers all of the problem"),
+                Occasion.CHANGE);
     }
 
     /** Flapping holds back the changes of the cause, but not those of its teams. */
