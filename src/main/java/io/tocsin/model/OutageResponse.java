@@ -84,4 +84,14 @@ public record OutageResponse(
         more.add(node);
         return new OutageResponse(id, asOf, more, wave, routings, matchers, shown);
     }
+
+    /** The same, for which a further alert counts as shown. A response from 0.2.0 stays without such a record. */
+    public OutageResponse showing(ShownAlert alert) {
+        if (shown == null || shown.contains(alert)) {
+            return this;
+        }
+        Set<ShownAlert> more = new HashSet<>(shown);
+        more.add(alert);
+        return new OutageResponse(id, asOf, nodes, wave, routings, matchers, more);
+    }
 }

@@ -149,8 +149,10 @@ public final class Justifications {
                         || covers(cause, OutageResponse.idOfSilence(held.id()), life);
             }
             Ack ack = ackFor(cause, life);
-            if (ack != null) {
-                return covers(cause, OutageResponse.idOfAck(ack.by()), life);
+            boolean isCovered = ack != null && covers(cause, OutageResponse.idOfAck(ack.by()), life);
+            // what an acknowledgement leaves out may still be paged by a cause further up
+            if (isCovered || ack != null && cause.phase().mayNotify()) {
+                return isCovered;
             }
             if (cause.phase().mayNotify()) {
                 return (isInWave(life, direct) || isCounted(life, cause)) && hasReached(cause, life, now);

@@ -239,7 +239,7 @@ public final class OutageResponses {
         for (String node : outage.down) {
             Loss loss = outage.hasJoinedAfter(node, asOf) ? losses.of(node, now) : null;
             if (loss != null && cover(outage, life, loss, losses, now)) {
-                joined(outage, life, loss);
+                joined(outage, life, loss, losses);
             } else if (loss != null) {
                 uncovered.add(node);
             }
@@ -247,14 +247,22 @@ public final class OutageResponses {
         return uncovered;
     }
 
-    /** Has the responses that have covered a server stand for it in later returns too. */
-    void joined(TrackedOutage outage, Life life, Loss loss) {
+    /** Has the responses that have covered a server stand for it in later returns too. If it still answers, its death will be news. */
+    void joined(TrackedOutage outage, Life life, Loss loss, NodeLosses losses) {
         List<OutageResponse> holding = holding(outage, life, loss);
+        if (holding.isEmpty()) {
+            return;
+        }
+        ShownAlert server = losses.shownAs(loss, Severity.INFO);
         outage.responses = outage.responses.stream()
                 .map(one -> holding.contains(one)
                                 && one.wave() != null
                                 && one.wave().equals(outage.wave())
                         ? one.with(loss.node())
+                        : one)
+                .map(one -> server.type().equals(ResponseCoverage.SILENT)
+                                && one.nodes().contains(loss.node())
+                        ? one.showing(server)
                         : one)
                 .toList();
     }

@@ -419,7 +419,7 @@ public final class Outages implements AlertFollower {
             // also a server that does not count may be the last one with a label
             outage.sharedLabels = null;
             if (losses.counts(loss, now)) {
-                responses.joined(outage, alertOf(outage), loss);
+                responses.joined(outage, alertOf(outage), loss, losses);
                 add(outage, loss.node(), loss.lastHeard(), now);
             }
             reviewSoon(outage, loss, now);

@@ -644,4 +644,17 @@ class OutageResponsesTest {
                 .doesNotContain("bob-phone fired");
         assertThat(site.problems()).extracting(Alert::alertType).doesNotContain("page_held_back");
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void serverThatJoinsAnAcknowledgedOutageWhileItAnswersPagesWhenItDies(boolean restart) throws Exception {
+        open(NO_ROWS, 40, SCRAPED, any -> "");
+        site.acknowledge(die(servers(1, 6)));
+        site.stopExporters(servers(7, 7));
+        site.run(600);
+        forgetMessages(restart);
+        site.kill(servers(7, 7));
+        site.run(90);
+        assertThat(site.messages("pagerduty")).containsExactly("fired node_failure s007");
+    }
 }
