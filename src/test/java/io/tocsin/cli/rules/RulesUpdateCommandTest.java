@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,21 @@ class RulesUpdateCommandTest {
         Files.createDirectories(project.resolve("config/exporters"));
         Files.createDirectories(project.resolve("docs/runbooks"));
         Files.writeString(project.resolve("config/tocsin.yaml"), "");
+        installNewRunbooks();
+    }
+
+    /** An update adds a runbook that no release has had, which would count among the files of each case. */
+    private void installNewRunbooks() throws IOException {
+        Set<String> released = ShippedFiles.released().stream()
+                .map(line -> line.split(" ", 3)[2])
+                .collect(Collectors.toSet());
+        try (Stream<Path> files = Files.walk(Path.of("docs/runbooks"))) {
+            for (Path file : files.filter(one -> Files.isRegularFile(one) && !released.contains(one.toString()))
+                    .toList()) {
+                Files.createDirectories(project.resolve(file).getParent());
+                Files.copy(file, project.resolve(file));
+            }
+        }
     }
 
     private void copy(Path from, String... stems) throws IOException {
