@@ -519,12 +519,14 @@ class TwoMembersTest {
     @Test
     void alertThatResolvedJustBeforeItsOwnerDiedStaysResolved() throws Exception {
         ownership.assign("c1", east.name());
-        east.send(memory("c1", "n1", 90), memory("c1", "n2", 40));
+        // so short that the store does not keep the later reading
+        Duration ttl = Duration.ofMinutes(5);
+        east.send(memory("c1", "n1", 90, ttl), memory("c1", "n2", 40));
         await().until(() -> blocks.size() == 1);
         handoverFails = true;
         now.set(MonitorFixture.START.plusSeconds(1));
         east.send(new ResourceUsage(
-                SampleTelemetry.head("c1", "n1", now.get(), Duration.ofHours(1)), ResourceType.MEMORY, 40, null, null));
+                SampleTelemetry.head("c1", "n1", now.get(), ttl), ResourceType.MEMORY, 40, null, null));
         assertThat(alerts()).extracting(Alert::open).containsExactly(false);
 
         ownership.assign("c1", west.name());
@@ -667,7 +669,9 @@ class TwoMembersTest {
 
         ownership.assign("c1", west.name());
 
-        await().untilAsserted(() -> assertThat(west.ask(Query.readings("c1"))).hasSize(1));
+        await().untilAsserted(() -> assertThat(west.ask(Query.readings("c1")))
+                .extracting(one -> ((JsonObject) one).getDouble("usage_percent"))
+                .containsExactly(40.0, 40.0));
         assertThat(alerts()).singleElement().matches(alert -> !alert.open());
     }
 
