@@ -91,7 +91,10 @@ public final class RuleFiles {
         });
         graph = new FactGraph(outlines);
         outlines.forEach(rule -> rules.replace(rule.info().ref().name(), rule.info(), graph.withRulesBehind(rule)));
-        DeclaredFactCheck.problems(outlines, graph, functions.declared())
+        // a built-in copy of a file concludes facts that the folder has never asked for
+        DeclaredFactCheck.problems(outlines, graph, functions.declared()).stream()
+                .filter(problem ->
+                        written.containsKey(problem.file()) || !DeclaredFactCheck.isAboutUnmatchedFact(problem))
                 .forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
         routeTables = Set.copyOf(routeTexts.keySet());
         routes = new RouteFiles(routeTexts);
