@@ -77,6 +77,16 @@ class LostPagesTest {
     }
 
     @Test
+    void databaseThatChangesItsLeaderStillGetsAnIncident() {
+        events.add(new Event.DependsOn(new Span(0, 0), "n1", List.of("n4", "n2")));
+        fails("n1", Layer.PROBE, 743, 801);
+        fails("n1", Layer.PROXY, 754, 1592);
+        fails("n4", Layer.DATABASE, 758, 1590);
+        fails("n2", Layer.DATABASE, 790, 1573);
+        assertNoViolation();
+    }
+
+    @Test
     void acknowledgementOfOneTeamCancelsNoCallOfAnother() {
         row("db", "db-chat", null);
         row("shop", "shop-chat", "shop-oncall");

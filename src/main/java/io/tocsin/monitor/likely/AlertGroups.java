@@ -282,7 +282,12 @@ public final class AlertGroups {
                 || life.tracking().isNormal()) {
             return;
         }
-        Life apart = life.link().sharesIncident() && isInIncident(leader, life) ? withOwnIncident(life) : life;
+        // after a change of its leader it is still in the incident of the former one, which the last of them has to
+        // close
+        boolean mayLeave = life.link().sharesIncident()
+                && (isInIncident(leader, life)
+                        || alerts.openLives().stream().anyMatch(other -> isInIncident(other, life)));
+        Life apart = mayLeave ? withOwnIncident(life) : life;
         String why = "no incident or call has named it for " + Text.duration(UNNAMED_FOR);
         alerts.command(apart.with(state.unnamed(null, true)), new Signal.Reroute(why, trigger), now);
     }
