@@ -44,6 +44,7 @@ export function matchersFrom(conditions) {
 
 /** A stored matcher as people read it: a list of plain values without its escapes, and a list of alerts as their number. */
 export function matcherText(matcher) {
+  if (/^__severity__=(?:"info"|~"info\|warning")$/.test(matcher)) return `up to ${matcher.includes('warning') ? 'warning' : 'info'}`;
   const [, name, list] = /^([\w.]+)=~"((?:[\w:/@ |-]|\\\\\.)+)"$/.exec(matcher) ?? [];
   const values = list?.replaceAll('\\', '').split('|');
   if (name === '__alert_id__') return `${values.length.toLocaleString('en-GB')} selected alert${values.length === 1 ? '' : 's'}`;

@@ -245,7 +245,7 @@ class PageApplianceCases {
         assertThat(bar).containsText("Resolved 1 alert. Not resolved: 3.");
         assertThat(bar).containsText("a fresh reading supports it");
         page.locator("nav a[href='#/silences']").click();
-        assertThat(page.locator("td.title")).hasText(new String[] {"3 selected alerts"});
+        assertThat(page.locator("td.title")).hasText(new String[] {"3 selected alerts up to info"});
         assertThat(tab.complaints()).isEmpty();
     }
 
