@@ -48,8 +48,8 @@ class WhyIT {
             tocsin.restartAsAfterACrash();
             firing(firing);
             pending(pending);
-            assertThat(whyNot("memory is above", "n3").all())
-                    .contains("n3 has never reported a ResourceUsage with resourceType == ResourceType.MEMORY");
+            // its ttl is long enough for the store to keep the reading
+            assertThat(whyNot("memory is above", "n3").all()).contains("is 71.2, 13.8 short");
             send();
             silent();
 
