@@ -1,5 +1,6 @@
 package io.tocsin.monitor.query;
 
+import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
@@ -53,6 +54,16 @@ final class CheckResults {
                     .putNull("certificate_expires_at");
         }
         return null;
+    }
+
+    /** Whether a check is among those that are listed, and has failed in a result that is still fresh. */
+    static boolean fails(HealthCheck check) {
+        return check.fresh() && check.result() != CheckResult.PASS && isListed(check);
+    }
+
+    /** {@code {name, error}} of a check that {@link #fails}. */
+    static JsonObject failure(HealthCheck check) {
+        return new JsonObject().put("name", check.checkName()).put("error", text(check.error()));
     }
 
     private static boolean isListed(HealthCheck check) {

@@ -3,6 +3,7 @@ package io.tocsin.monitor.query;
 import io.tocsin.evaluate.DependencyFacts;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
+import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.LabelSets;
 import io.tocsin.model.Limit;
@@ -38,6 +39,10 @@ final class NodeMatrix {
     private static final class Node {
         private SeenSource source;
         private HealthStatus worst;
+
+        /** Of its failing checks, the first by name. */
+        private HealthCheck failing;
+
         private final NodeUsage usage = new NodeUsage();
         private final TreeMap<String, ComponentHealth> components = new TreeMap<>();
     }
@@ -106,6 +111,12 @@ final class NodeMatrix {
         if (reading instanceof ResourceUsage usage && nodes.containsKey(usage.node())) {
             nodes.get(usage.node()).usage.add(usage);
         }
+        if (reading instanceof HealthCheck check && nodes.containsKey(check.node()) && CheckResults.fails(check)) {
+            Node node = nodes.get(check.node());
+            if (node.failing == null || check.checkName().compareTo(node.failing.checkName()) < 0) {
+                node.failing = check;
+            }
+        }
         if (reading instanceof ComponentHealth component && components < MAX_COMPONENTS) {
             components++;
             Node node = node(component.node());
@@ -128,7 +139,7 @@ final class NodeMatrix {
                 .put("fresh", reading.fresh())
                 .put("detail", detail(reading))));
         HealthStatus status = status(name, node);
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("node", name)
                 .put("status", status == null ? null : status.wire())
                 .put("silent", node.source != null && node.source.silent())
@@ -137,6 +148,7 @@ final class NodeMatrix {
                         node.source == null ? null : node.source.lastSeen().toString())
                 .put("usage", node.usage.json())
                 .put("components", components);
+        return node.failing == null ? json : json.put("failing_check", CheckResults.failure(node.failing));
     }
 
     private HealthStatus status(String name, Node node) {

@@ -18,6 +18,10 @@ const RANKS = { unhealthy: 0, degraded: 1, healthy: 3 };
 /** Bars are marked from these shares on. Alerts have their own limits, in the rules. */
 const HIGH_PERCENT = 75;
 const FULL_PERCENT = 90;
+/** The cluster of Tocsin's own members. */
+const OWN_CLUSTER = 'tocsin';
+/** What they are called, as their names are only addresses. */
+export const TOCSIN_ITSELF = 'Tocsin itself';
 const NO_ALERTS = { count: 0, severity: SEVERITIES.length };
 const names = new Intl.Collator('en', { numeric: true });
 
@@ -37,24 +41,42 @@ let computed = { nodes: null, key: '', rows: [] };
 /** The open alerts by node, and the version of the live state that they were counted in. */
 let counted = { version: null, alerts: null };
 
-/**
- * The state of a node as `{word, text}`; the word names its icon. There are three texts: "Down" if an alert says so, "Problem" for
- * anything else that is wrong, and "Healthy".
- */
-export function stateOf(node) {
-  const { down, severity } = alertsOf(node);
-  if (down && node.status !== 'healthy') return { word: 'unhealthy', text: 'Down' };
-  if (SEVERITIES[severity] === 'critical') return { word: 'critical', text: 'Problem' };
-  const wrong = SEVERITIES[severity] === 'warning' || node.silent || (node.status ? node.status !== 'healthy' : !node.last_seen);
-  return wrong ? { word: 'warning', text: 'Problem' } : { word: 'healthy', text: 'Healthy' };
+/** Whether a node is one of Tocsin's own members, such as 127.0.0.1:5701, and so none of the user's servers or sites. */
+export function isTocsin({ cluster }) {
+  return cluster === OWN_CLUSTER;
 }
 
-/** How many nodes are in each state: "29 of 34 nodes healthy, 1 with a problem, 4 down". */
+/**
+ * The state of a node as `{word, text}`; the word names its icon. The text is the first that is true of "Down", "Not reporting",
+ * "Check fails", "Problem" for anything else that is wrong, and "Healthy".
+ */
+export function stateOf(node) {
+  const { down, unheard, severity } = alertsOf(node);
+  if (down && node.status !== 'healthy') return { word: 'unhealthy', text: 'Down' };
+  const word = SEVERITIES[severity] === 'critical' ? 'critical' : 'warning';
+  const silent = node.silent || (!node.status && !node.last_seen);
+  // a site whose proxy returns 502 is silent too, but its check says what is wrong
+  if (unheard || (silent && !node.failing_check)) return { word, text: 'Not reporting' };
+  const wrong = word === 'critical' || SEVERITIES[severity] === 'warning' || silent || (node.status && node.status !== 'healthy');
+  return wrong ? { word, text: node.failing_check ? 'Check fails' : 'Problem' } : { word: 'healthy', text: 'Healthy' };
+}
+
+/** Whether nothing is heard from a node, and no failing check tells more than that. */
+function lacksData(node) {
+  return (node.silent || !node.last_seen) && stateOf(node).text !== 'Check fails';
+}
+
+/**
+ * How many nodes are in each state: "29 of 34 nodes healthy, 1 with a problem, 4 down". Tocsin's members count only in their own cluster.
+ * @param {object[]} nodes as the API has them
+ * @param {string} [cluster] that of all nodes, if they name none
+ */
 export function stateCounts(nodes, cluster) {
-  const states = nodes.map((node) => stateOf({ cluster, ...node }).text);
-  const count = (text) => states.filter((state) => state === text).length;
-  const more = (text, words) => (count(text) ? `, ${formatCount(count(text))} ${words}` : '');
-  return `${formatCount(count('Healthy'))} of ${pluralize(nodes.length, 'node')} healthy${more('Problem', 'with a problem')}${more('Down', 'down')}`;
+  const states = nodes.filter((node) => cluster || !isTocsin(node)).map((node) => stateOf({ cluster, ...node }).text);
+  const count = (...texts) => states.filter((state) => texts.includes(state)).length;
+  const more = (words, ...texts) => (count(...texts) ? `, ${formatCount(count(...texts))} ${words}` : '');
+  return `${formatCount(count('Healthy'))} of ${pluralize(states.length, 'node')} healthy${more('with a problem', 'Problem', 'Check fails')}${
+    more('not reporting', 'Not reporting')}${more('down', 'Down')}`;
 }
 
 /** The state of a node, with an icon. */
@@ -96,16 +118,16 @@ export function nodeTable(nodes, cluster) {
 function rowsOf(nodes, cluster, search, sort) {
   const key = JSON.stringify([live.version, search, sort]);
   if (computed.nodes !== nodes || computed.key !== key) {
-    const several = nodes.some((node) => node.cluster !== nodes[0].cluster && node.cluster !== 'tocsin' && nodes[0].cluster !== 'tocsin');
+    const several = new Set(nodes.filter((node) => !isTocsin(node)).map((node) => node.cluster)).size > 1;
     const rows = nodes.map((node) => rowOf({ cluster, ...node }, several))
-      .filter(matchesSearch(search, (node) => [node.node, node.cluster, stateOf(node).text, node.silenced_until ? 'silenced' : '']))
+      .filter(matchesSearch(search, (node) => [node.node, isTocsin(node) ? TOCSIN_ITSELF : node.cluster, stateOf(node).text, node.silenced_until ? 'silenced' : '']))
       .sort((a, b) => ORDERS[sort](a, b) || names.compare(a.node, b.node));
     computed = { nodes, key, rows };
   }
   return computed.rows;
 }
 
-/** In how many open problems a node has alerts, the index of their highest severity, and whether one says that it is down. */
+/** In how many open problems a node has alerts, the index of their highest severity, and whether one says that it is down or unheard. */
 function alertsOf({ cluster, node }) {
   if (counted.version !== live.version) counted = { version: live.version, alerts: alertsByNode() };
   return counted.alerts.get(`${cluster}\n${node}`) ?? NO_ALERTS;
@@ -116,11 +138,12 @@ function alertsByNode() {
   for (const { cause, consequences } of foldProblems([...live.alerts.values()])) {
     for (const alert of [cause, ...consequences].filter(({ node, state }) => node && state !== 'pending')) {
       const key = `${alert.cluster}\n${alert.node}`;
-      const { count, severity, down, lastCause } = alerts.get(key) ?? NO_ALERTS;
+      const { count, severity, down, unheard, lastCause } = alerts.get(key) ?? NO_ALERTS;
       alerts.set(key, {
         count: lastCause === cause ? count : count + 1,
         severity: Math.min(severity, SEVERITIES.indexOf(alert.severity)),
         down: down || alert.alert_type === 'node_failure',
+        unheard: unheard || alert.alert_type === 'node_silent',
         lastCause: cause,
       });
     }
@@ -132,22 +155,29 @@ function rowOf(node, several) {
   const { count, severity } = alertsOf(node);
   const { cpu_percent: cpu, memory_percent: memory, disk_percent: disk } = node.usage ?? {};
   const rank = Math.min(RANKS[node.status] ?? 2, severity === 0 ? RANKS.unhealthy : count ? RANKS.degraded : RANKS.healthy);
-  return { ...node, count, severity, rank, peak: Math.max(cpu ?? -1, memory ?? -1, disk ?? -1), namesCluster: several || node.cluster === 'tocsin' };
+  return { ...node, count, severity, rank, peak: Math.max(cpu ?? -1, memory ?? -1, disk ?? -1), namesCluster: several };
 }
 
 function missingData({ last_seen: lastSeen }) {
   return lastSeen ? `no data for ${formatDuration(serverNow() - Date.parse(lastSeen))}` : 'no data yet';
 }
 
+/** What is wrong with a node: the error of its failing check, and its unhealthy components except those that only repeat a check. */
+function troubles({ failing_check: check, components }) {
+  const troubled = components.filter(({ status, detail }) => status !== 'healthy' && !(check && detail?.startsWith(`check ${check.name},`)));
+  return [...check ? [check.error ?? `${check.name} fails`] : [], ...troubled.map(({ component, status }) => `${component} is ${status}`)];
+}
+
 function row(node) {
   const { usage = {} } = node;
   const link = linkTo('node', node.node, { cluster: node.cluster });
-  const troubled = node.components.filter(({ status }) => status !== 'healthy');
-  const figure = (label, percent, name) => html`<td class="figure ${percent == null ? 'muted' : ''}" data-label=${label}>${usageBar(percent, name)}</td>`;
+  const troubled = troubles(node);
+  const [name, place] = isTocsin(node) ? [TOCSIN_ITSELF, node.node] : [node.node, node.namesCluster && `in ${node.cluster}`];
+  const figure = (label, percent, part) => html`<td class="figure ${percent == null ? 'muted' : ''}" data-label=${label}>${usageBar(percent, part)}</td>`;
   return html`<tr>
-    <td class="title"><a href=${link}><bdi>${node.node}</bdi></a>${node.namesCluster ? html` <span class="small">in ${node.cluster}</span>` : nothing}${silencedFlag(node)}
-      ${troubled.length ? html`<div class="small">${troubled.slice(0, 3).map(({ component, status }) => `${component} is ${status}`).join(', ')}${troubled.length > 3 ? ', …' : ''}</div>` : nothing}</td>
-    <td class="nowrap">${nodeState(node)}${node.silent || !node.last_seen ? html` <span class="small">${missingData(node)}</span>` : nothing}</td>
+    <td class="title"><a href=${link}><bdi>${name}</bdi></a>${place ? html` <span class="small">${place}</span>` : nothing}${silencedFlag(node)}
+      ${troubled.length ? html`<div class="small">${troubled.slice(0, 3).join(', ')}${troubled.length > 3 ? ', …' : ''}</div>` : nothing}</td>
+    <td class="nowrap">${nodeState(node)}${lacksData(node) ? html` <span class="small">${missingData(node)}</span>` : nothing}</td>
     ${figure('CPU', usage.cpu_percent)}${figure('Memory', usage.memory_percent)}${figure('Disk', usage.disk_percent, usage.disk)}
     <td class="label-cell">${labelChips(node.labels, (q) => updateQuery({ q }))}</td>
     <td class=${node.count ? 'alert-cell' : 'muted'}>${node.count ? iconLabel(SEVERITIES[node.severity], pluralize(node.count, 'problem')) : nothing}</td></tr>`;

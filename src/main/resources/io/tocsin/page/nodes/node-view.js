@@ -13,7 +13,7 @@ import { capitalize, formatDuration, formatTime } from '../format.js';
 import { iconLabel, toneClass } from '../icons.js';
 import { incompleteNotice, labelChips } from './inventory.js';
 import { live } from '../live-state.js';
-import { nodeState, silencedFlag, stateOf, usageBar } from './node-table.js';
+import { isTocsin, nodeState, silencedFlag, stateOf, TOCSIN_ITSELF, usageBar } from './node-table.js';
 import { historyPanel, loadHistory } from './probe-history.js';
 import { cachedGet, invalidate } from '../query-cache.js';
 import { requestRender } from '../render.js';
@@ -53,7 +53,7 @@ export function view() {
   return html`<div class="stack">
     <header class="panel pad view-header ${toneClass(node && stateOf(node).word)}">
       <p class="breadcrumbs"><a href="#/nodes">Nodes</a>${hasOwnClusters() ? html` › <a href=${linkTo('cluster', cluster)}><bdi>${cluster}</bdi></a>` : nothing}</p>
-      <div class="title-line"><h1><bdi>${name}</bdi></h1>${node ? [nodeState(node), silencedFlag(node)] : nothing}
+      <div class="title-line"><h1><bdi>${name}</bdi></h1>${isTocsin(which) ? html`<span class="flag">${TOCSIN_ITSELF}</span>` : nothing}${node ? [nodeState(node), silencedFlag(node)] : nothing}
         <span>${labelChips(node?.labels, (q) => navigate('nodes', '', { q }))}</span></div>
       ${node ? properties(node, probedOnly, cluster) : unknown(response)}
       <div class="node-actions">${isOwn ? html`<button class="button" data-act="plan-silence"
@@ -83,11 +83,12 @@ function hasUsage(node) {
   return Object.values(node?.usage ?? {}).some((value) => value != null);
 }
 
-function properties({ usage = {}, last_seen: lastSeen, depends_on: upstream = [], needed_by: dependents = [] }, probedOnly, cluster) {
+function properties({ usage = {}, last_seen: lastSeen, failing_check: check, depends_on: upstream = [], needed_by: dependents = [] }, probedOnly, cluster) {
   return html`<dl class="properties">
     ${probedOnly ? nothing : html`${property('CPU', usageBar(usage.cpu_percent))}${property('Memory', usageBar(usage.memory_percent))}
     ${property('Fullest disk', usageBar(usage.disk_percent, usage.disk))}`}
-    ${property('Last heard', lastSeen ? `${formatDuration(serverNow() - Date.parse(lastSeen))} ago` : 'never')}
+    ${check && probedOnly ? nothing : property('Last heard', lastSeen ? `${formatDuration(serverNow() - Date.parse(lastSeen))} ago` : 'never')}
+    ${check ? property('Failing check', check.error ?? check.name) : nothing}
     ${relatedNodes('Depends on', upstream, cluster)}${relatedNodes('Needed by', dependents, cluster)}</dl>`;
 }
 

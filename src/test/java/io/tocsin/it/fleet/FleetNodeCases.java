@@ -36,7 +36,8 @@ class FleetNodeCases extends FleetCases {
             assertThat(rows.first()).containsText(Pattern.compile("db-primary-01[\\s\\S]*Down[\\s\\S]*1 problem"));
             assertThat(rows.first()).not().containsText("%");
             assertThat(rows.nth(4)).containsText(Pattern.compile("Problem[\\s\\S]*1 problem"));
-            assertThat(page.locator(".title-line")).containsText("29 of 34 nodes healthy, 2 with a problem, 3 down");
+            assertThat(page.locator(".title-line"))
+                    .containsText("29 of 34 nodes healthy, 1 with a problem, 1 not reporting, 3 down");
             FleetBrowser.inspect(tab, "nodes");
 
             page.locator("thead [data-sort=disk]").press("Enter");
@@ -168,7 +169,7 @@ class FleetNodeCases extends FleetCases {
         try (Browser.Tab tab = open("cluster/default")) {
             assertThat(tab.page().locator(ROWS).first()).containsText("db-primary-01");
             assertThat(tab.page().locator(".properties"))
-                    .containsText("29 of 34 nodes healthy, 2 with a problem, 3 down");
+                    .containsText("29 of 34 nodes healthy, 1 with a problem, 1 not reporting, 3 down");
             assertThat(tab.page().locator(".changes")).isVisible();
             assertThat(tab.page().locator(".legend")).hasCount(0);
             FleetBrowser.inspect(tab, "cluster");
