@@ -137,6 +137,18 @@ class LauncherTerminalTest {
                 .contains(folder.relativize(build) + "\nbackup\n");
     }
 
+    /** The former build has the manual of the former version, which lacks the upgrade steps of the new one. */
+    @Test
+    void helpInAnUpdatedCheckoutBuildsButTheListOfCommandsDoesNot() throws IOException {
+        sources(System.currentTimeMillis() + 60_000);
+        script(Files.createDirectories(folder.resolve("bin")).resolve("mvn"), "echo Maven was called; exit 1");
+        Path former = jar(".build/20260101-000000-1");
+        Files.writeString(folder.resolve(".build/newest"), "20260101-000000-1\n");
+
+        assertThat(command("help").err()).contains("Maven was called");
+        assertThat(command("--help").out()).contains(folder.relativize(former) + "\n--help\n");
+    }
+
     /** This Tocsin runs until both archives are there, and they can be prepared only once it is up. */
     @ParameterizedTest
     @ValueSource(strings = {"lib", ".build/20260101-000000-1"})
