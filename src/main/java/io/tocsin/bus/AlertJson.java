@@ -3,6 +3,7 @@ package io.tocsin.bus;
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.AlertNames;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.Incident;
@@ -72,7 +73,7 @@ public final class AlertJson {
                 .put("resolved_value", end == null ? null : finite(end.value()))
                 .put("fired_message", alert.firedMessage())
                 .put("fired_value", finite(alert.firedValue()))
-                .put("suppression", suppression(alert.suppression()))
+                .put("suppression", suppressionOf(alert))
                 .put("incident", incident(alert.incident()))
                 .put("updated_at", Times.text(alert.updatedAt()))
                 .put("revision", alert.revision())
@@ -235,6 +236,11 @@ public final class AlertJson {
                                 .map(String::valueOf)
                                 .toList(),
                         GroupJson.link(json));
+    }
+
+    private static JsonObject suppressionOf(Alert alert) {
+        JsonObject json = suppression(alert.suppression());
+        return AlertNames.restatesItsCause(alert) ? json.put("restates_cause", true) : json;
     }
 
     /** Why receivers are not notified of an alert; null if they are. */

@@ -89,17 +89,39 @@ public final class AlertNames {
         return news.isEmpty() && incident.more() > 0 && !Outage.isAbout(cause) ? names : news;
     }
 
-    /** Whether a consequence only says that the checks of something fail which its cause says is down. */
+    /**
+     * Whether an alert is suppressed as a consequence that only restates its cause, such as the failed check of a dead database. Messages
+     * about that cause leave it out.
+     */
+    public static boolean restatesItsCause(Alert alert) {
+        Suppression by = alert.suppression();
+        // the comment is the name of the cause
+        int space = Suppression.isConsequence(alert) && by.comment() != null ? endOfType(by.comment()) : -1;
+        if (space < 0) {
+            return false;
+        }
+        String type = by.comment().substring(0, space);
+        boolean onItsNode =
+                by.comment().substring(space + 1).split("[/{]", 2)[0].equals(alert.node());
+        return restates(Incident.name(alert), type, type.equals(Outage.ALERT_TYPE) && !onItsNode, onItsNode);
+    }
+
     private static boolean restates(String name, Alert cause) {
-        if (Outage.isAbout(cause)) {
+        boolean onItsNode = cause.node() != null && parse(name, cause).where.isEmpty();
+        return restates(name, cause.alertType(), Outage.isAbout(cause), onItsNode);
+    }
+
+    /** Whether a consequence only says that the checks of something fail which its cause says is down. */
+    private static boolean restates(String name, String causeType, boolean ofOutage, boolean onItsNode) {
+        if (ofOutage) {
             return Stream.of("node_silent ", "node_failure ", "health_check_").anyMatch(name::startsWith);
         }
-        String type = cause.alertType();
-        return cause.node() != null
-                && (type.endsWith("_down") || type.equals("node_failure") || type.equals("component_unhealthy"))
+        return onItsNode
+                && (causeType.endsWith("_down")
+                        || causeType.equals("node_failure")
+                        || causeType.equals("component_unhealthy"))
                 && Stream.of("node_silent ", "health_check_", "probes_disagree ")
-                        .anyMatch(name::startsWith)
-                && parse(name, cause).where.isEmpty();
+                        .anyMatch(name::startsWith);
     }
 
     /** One name for a reader of another alert: {@code node failure on n3}, or {@code node failure} on the same node. */

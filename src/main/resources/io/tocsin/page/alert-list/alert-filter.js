@@ -46,6 +46,11 @@ export function hasCause({ suppression }) {
   return suppression?.kind === 'consequence' || suppression?.kind === 'possible_consequence';
 }
 
+/** Whether it is a consequence that says nothing beyond its cause, such as the failed check of a dead database. The server decides that. */
+export function restatesCause({ suppression }) {
+  return suppression?.restates_cause === true;
+}
+
 /** Whether a silence or a maintenance suppresses it. */
 export function isSilenced({ suppression }) {
   return suppression?.kind === 'silence' || suppression?.kind === 'maintenance';

@@ -15,7 +15,7 @@ import { guessText, leaderOf } from './group-text.js';
 import { icon, iconLabel, toneClass } from '../icons.js';
 import { live } from '../live-state.js';
 import { mineButton, myAlerts, onCallNow } from './my-alerts.js';
-import { filterProblems, foldProblems, groupProblems, LABEL_GROUPING } from './problems.js';
+import { filterProblems, foldProblems, groupProblems, LABEL_GROUPING, listedConsequences } from './problems.js';
 import { requestRender } from '../render.js';
 import { linkTo, route, updateQuery } from '../router.js';
 import { serverNow } from '../server-clock.js';
@@ -46,7 +46,7 @@ function currentSummary() {
     const counts = countAlerts(problems.map(({ cause }) => cause));
     const labels = [...new Set(alerts.flatMap(labelNames))].sort(byLabelName);
     const grouped = problems.flatMap(({ consequences }) => consequences.filter(leaderOf)).length;
-    summary = { version: live.version, problems, counts, grouped, consequences: alerts.length - problems.length - grouped, labels };
+    summary = { version: live.version, problems, counts, grouped, consequences: problems.flatMap(listedConsequences).length - grouped, labels };
   }
   return summary;
 }

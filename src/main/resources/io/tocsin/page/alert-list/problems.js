@@ -2,7 +2,7 @@
  * Folds alerts into problems, and filters and groups those: pure functions. A problem is an alert with its consequences and its group.
  * @module
  */
-import { alertMatcher, byUrgency, hasCause, isChange, isSilenced, labelValues, SEVERITIES } from './alert-filter.js';
+import { alertMatcher, byUrgency, hasCause, isChange, isSilenced, labelValues, restatesCause, SEVERITIES } from './alert-filter.js';
 import { leaderOf } from './group-text.js';
 
 /** The beginning of a grouping by a label: "label.team". */
@@ -79,18 +79,27 @@ export function foldProblems(all, root = null) {
   return [...problems.values()];
 }
 
+/** The consequences of a problem without those that only restate their cause. One that is more severe than its cause stays. */
+export function listedConsequences({ cause, consequences }) {
+  if (!consequences.some(restatesCause)) return consequences;
+  const ranks = new Map([cause, ...consequences].map((alert) => [alert.id, rank(alert)]));
+  return consequences.filter((alert) => !restatesCause(alert) || rank(alert) < ranks.get(alert.suppression.id));
+}
+
 /**
- * The problems whose cause or any consequence matches a filter. If only consequences do, `matching` is their number, and
- * they come first.
+ * The problems whose cause or any consequence matches a filter, each with its {@link listedConsequences} and with those that a search
+ * finds. If only consequences match, `matching` is their number, and they come first.
  * @param {(alert: object) => boolean} also a further condition
  */
 export function filterProblems(problems, filter, also = () => true) {
   const matcher = alertMatcher(filter);
   const matches = (alert) => matcher(alert) && also(alert);
   return problems.flatMap((problem) => {
-    if (matches(problem.cause)) return [problem];
-    const found = new Set(problem.consequences.filter(matches));
-    return found.size ? [{ cause: problem.cause, consequences: [...new Set([...found, ...problem.consequences])], matching: found.size }] : [];
+    const { cause, consequences } = problem;
+    const listed = listedConsequences(problem);
+    if (matches(cause)) return [{ cause, consequences: filter.search ? [...new Set([...listed, ...consequences.filter(matches)])] : listed }];
+    const found = consequences.filter(matches);
+    return found.length ? [{ cause, consequences: [...new Set([...found, ...listed])], matching: found.length }] : [];
   });
 }
 

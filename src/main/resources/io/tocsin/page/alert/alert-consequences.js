@@ -3,9 +3,9 @@
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { hasCause, startedAt } from '../alert-list/alert-filter.js';
+import { hasCause, restatesCause, startedAt } from '../alert-list/alert-filter.js';
 import { rowText } from './alert-text.js';
-import { formatCount, inLocalTime } from '../format.js';
+import { formatCount, inLocalTime, pluralize } from '../format.js';
 import { live } from '../live-state.js';
 import { foldProblems } from '../alert-list/problems.js';
 import { cachedGet } from '../query-cache.js';
@@ -44,13 +44,22 @@ function problemsPath({ cluster, node, alert_type: type, fired_at: from, resolve
   return `/api/v1/problems?${new URLSearchParams(Object.entries(query).filter(([, value]) => value))}`;
 }
 
-/** The panel for {@link consequencesOf}; nothing if there are none. */
+/** The panel for {@link consequencesOf}; nothing if there are none. Open ones that only restate another alert are folded away. */
 export function consequencesPanel({ listed, more }) {
   if (!listed.length) return nothing;
-  const count = listed.length + more;
+  const restates = ({ id }) => restatesCause(live.alerts.get(id) ?? {});
+  const [news, repeats] = [listed.filter((each) => !restates(each)), listed.filter(restates)];
+  const count = news.length + more;
+  return html`<section class="panel pad" aria-labelledby="consequences-title"><h2 id="consequences-title">Consequences${
+    count ? html` <span class="small">${formatCount(count)}</span>` : nothing}</h2>
+    ${count ? links(news, count) : nothing}
+    ${repeats.length ? html`<details class="restating"><summary class="small">${pluralize(repeats.length, 'alert')} ${
+    repeats.length === 1 ? 'only restates' : 'only restate'} another</summary>${links(repeats, repeats.length)}</details>` : nothing}</section>`;
+}
+
+function links(listed, count) {
   const shown = listed.slice(0, SHOWN);
-  return html`<section class="panel pad" aria-labelledby="consequences-title"><h2 id="consequences-title">Consequences <span class="small">${formatCount(count)}</span></h2>
-    <ul class="consequences">${shown.map(({ id, text, node, until }) => html`
+  return html`<ul class="consequences">${shown.map(({ id, text, node, until }) => html`
       <li><a href=${linkTo('alert', id)}>${text}</a> <bdi class="small">${until ? 'ended' : node}</bdi></li>`)}
-      ${count > shown.length ? html`<li class="small">and ${formatCount(count - shown.length)} more</li>` : nothing}</ul></section>`;
+      ${count > shown.length ? html`<li class="small">and ${formatCount(count - shown.length)} more</li>` : nothing}</ul>`;
 }

@@ -80,6 +80,11 @@ final class Chain implements AutoCloseable {
                  "labels": %s}""".formatted(node, status, labels));
     }
 
+    void failCheck(String node, String name) {
+        send("""
+                {"type": "health_check", "node": "%s", "check_name": "%s", "result": "fail", "error": "refused"}""".formatted(node, name));
+    }
+
     void send(String reading) {
         tocsin.http().telemetry(new JsonObject(reading).put("ttl", "5h"));
     }

@@ -9,6 +9,7 @@ import io.tocsin.Slow;
 import io.tocsin.it.fleet.FleetBrowser;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,41 @@ class ChainPageIT {
             assertThat(page.locator(".covered")).containsText("shop fails");
             assertThat(chain.tocsin.http().alerts("&state=acknowledged")).hasSize(3);
             FleetBrowser.inspect(tab, "chain-acknowledged");
+        }
+    }
+
+    @Test
+    void failedChecksThatRestateTheChainAreLeftOutButCanBeFound() throws IOException {
+        try (Chain chain = new Chain(folder);
+                Browser.Tab tab = Browser.open(chain.tocsin.url() + "/#/now", Browser.Look.WIDE, "ann")) {
+            chain.redis(0);
+            chain.site("shop", "unhealthy", "shop");
+            chain.failCheck("db-1", "redis");
+            chain.failCheck("shop", "site");
+            String redis = chain.firing("redis_down", "db-1");
+            chain.link("shop fails");
+            chain.time
+                    .skipping(Duration.ofMinutes(3))
+                    .untilAsserted(() -> assertThat(chain.tocsin.http().alerts("&alert_type=health_check_failed"))
+                            .hasSize(2)
+                            .allMatch(one -> one.encode().contains("\"restates_cause\":true")));
+            Page page = tab.page();
+
+            assertThat(page.locator(".guess")).hasText("Probably because of it: shop fails");
+            assertThat(page.locator(".unfold")).hasText("1 more alert");
+            assertThat(page.locator(".totals")).not().containsText("consequence");
+            page.locator(".unfold").click();
+            assertThat(page.locator(".alert-row.nested")).hasCount(1);
+            FleetBrowser.inspect(tab, "chain-without-repeats");
+
+            page.locator("#search").fill("type:health_check_failed");
+            assertThat(page.locator(".alert-row.nested")).hasCount(3);
+
+            page.evaluate("location.hash = '#/alerts/" + redis + "'");
+            assertThat(page.locator(".restating a").first()).isHidden();
+            page.locator(".restating summary").click();
+            assertThat(page.locator(".restating a").first()).isVisible();
+            FleetBrowser.inspect(tab, "chain-repeats");
         }
     }
 

@@ -83,6 +83,11 @@ async (assets) => {
     alert('zdb', { labels: { team: 'db' }, ...causedBy('switch') }), alert('both', { node_labels: [{ team: 'db' }, { team: 'a "b"' }] })]);
   const search = (q) => shown(problems.filterProblems(outage, filterOf({ q })));
   check('a consequence finds its problem, and comes first', search('team=db'), 'both() switch(zdb web)');
+  const restating = (id, severity) => alert(id, { severity, subject: id, suppression: { kind: 'consequence', id: 'down', restates_cause: true } });
+  const repeated = problems.foldProblems([alert('down'), restating('check', 'warning'), restating('worse', 'critical'), alert('news', causedBy('down'))]);
+  check('what restates its cause is listed only if it is worse, or searched for',
+    ['', 'subject:check', 'node:n1'].map((q) => shown(problems.filterProblems(repeated, filterOf({ q })))),
+    ['down(worse news)', 'down(check worse news)', 'down(worse news check)']);
   check('a chip finds any value', search(filter.toggleLabelTerm('', 'team', 'a "b"')), 'both()');
   check('a chip takes only its own word out', filter.toggleLabelTerm('rule:"is high" team:db x', 'team', 'db'), 'rule:"is high" x');
   check('a cause without the label is grouped by its consequences', problems.groupProblems(outage, 'label.team').map(({ title }) => title), ['team: a "b", db', 'team: db, web']);
