@@ -363,7 +363,7 @@ public final class WhyCommand extends RemoteCommand {
                 String route = until.isEmpty() ? "route" : "route, delayed until " + times.second(until);
                 String what = Json.text(reason, "kind").equals("route") ? route : "next level";
                 String who = to.isEmpty() ? "nobody" : String.join(", ", to);
-                String rule = RouteCommand.rule(reason.path("rule"));
+                String rule = RouteCommand.reason(reason);
                 rows.row(what, who, rule);
                 list.addAll(List.of(what + " → " + who, "  " + ansi.faint(rule)));
             }

@@ -47,8 +47,13 @@ import picocli.CommandLine.Parameters;
         subcommands = RouteCommand.Test.class,
         footer = {"", "Example:", "  ./tocsin route test team=db severity=critical"})
 public final class RouteCommand extends CommandGroup {
+    /** What explains a route of the API: its setting, such as {@code receivers.ntfy.alerts}, or else its row or rule. */
+    public static String reason(JsonNode route) {
+        return route.has("setting") ? Json.text(route, "setting") : rule(route.path("rule"));
+    }
+
     /** {@code routing/teams.csv:2  alerts with team=db go to db-chat}. */
-    public static String rule(JsonNode rule) {
+    private static String rule(JsonNode rule) {
         return Json.text(rule, "file") + ":" + Json.text(rule, "line") + "  " + Json.text(rule, "name");
     }
 
@@ -241,10 +246,6 @@ public final class RouteCommand extends CommandGroup {
                 line("  → " + who(to) + (receivers(to).equals(who(to)) ? "" : ": " + receivers(to)));
                 reply.fitted("      " + reply.ansi().faint(reason(to)));
             }
-        }
-
-        private static String reason(JsonNode to) {
-            return to.has("setting") ? Json.text(to, "setting") : rule(to.path("rule"));
         }
 
         private static String who(JsonNode to) {

@@ -1,14 +1,15 @@
 package io.tocsin.monitor.query;
 
 import io.tocsin.bus.AlertJson;
-import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.model.Life;
 import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.monitor.simulate.RouteSetting;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,22 +22,23 @@ import java.util.TreeSet;
 final class RoutingReasons {
     private RoutingReasons() {}
 
-    /** {@code [{kind, to, rule, delayed_until}]}, rows first; empty if the alert is not open. A row that says {@code nobody} has no names. */
+    /** What routes to some names: a row or rule, and the {@link RouteSetting} that adds them to it, which is empty if none does. */
+    private record Origin(String rule, String setting) {}
+
+    /**
+     * {@code [{kind, to, rule, setting, delayed_until}]}, rows first; empty if the alert is not open. A row that says {@code nobody} has no
+     * names.
+     */
     static JsonArray of(ClusterMonitor monitor, String alertId) {
         Life life = monitor.registry().life(alertId);
         if (life == null) {
             return new JsonArray();
         }
-        AlertConclusions concluded = monitor.session().concluded();
-        Map<String, Set<String>> sorted = new TreeMap<>();
-        concluded.eachRoute(alertId, (route, rule) -> add(sorted, rule, List.of(route.receiver())));
-        Map<String, Set<String>> routes = new LinkedHashMap<>();
-        concluded.rows(alertId).forEach(row -> routes.put(row, Set.of()));
-        routes.putAll(sorted);
+        Map<Origin, Set<String>> routes = new LinkedHashMap<>();
+        monitor.session().concluded().rows(alertId).forEach(row -> routes.put(new Origin(row, ""), Set.of()));
+        routes.putAll(routesOf(monitor, alertId));
         for (String consequenceId : monitor.routing().affectedRoutes(alertId).keySet()) {
-            Map<String, Set<String>> ofTeam = new TreeMap<>();
-            concluded.eachRoute(consequenceId, (route, rule) -> add(ofTeam, rule, List.of(route.receiver())));
-            ofTeam.forEach(routes::putIfAbsent);
+            routesOf(monitor, consequenceId).forEach(routes::putIfAbsent);
         }
         Map<String, Set<String>> escalations = new TreeMap<>();
         monitor.routing().nextEscalations(alertId, monitor.now()).forEach((escalation, rule) -> {
@@ -46,10 +48,24 @@ final class RoutingReasons {
         });
         List<JsonObject> reasons = new ArrayList<>();
         Map<String, Instant> delayed = monitor.routing().delayedUntil(life);
-        routes.forEach((rule, to) -> reasons.add(
-                reason("route", to, rule, monitor).put("delayed_until", Objects.toString(delayed.get(rule), null))));
+        routes.forEach((origin, to) -> {
+            JsonObject reason = reason("route", to, origin.rule, monitor)
+                    .put("delayed_until", Objects.toString(delayed.get(origin.rule), null));
+            reasons.add(origin.setting.isEmpty() ? reason : reason.put("setting", origin.setting));
+        });
         escalations.forEach((rule, to) -> reasons.add(reason("escalation", to, rule, monitor)));
         return new JsonArray(reasons);
+    }
+
+    private static Map<Origin, Set<String>> routesOf(ClusterMonitor monitor, String alertId) {
+        Map<Origin, Set<String>> routes =
+                new TreeMap<>(Comparator.comparing(Origin::rule).thenComparing(Origin::setting));
+        monitor.session().concluded().eachRoute(alertId, (route, rule) -> {
+            String setting =
+                    RouteSetting.of(monitor, alertId, rule, route.receiver()).orElse("");
+            add(routes, new Origin(rule, setting), List.of(route.receiver()));
+        });
+        return routes;
     }
 
     /** {@code [{id, to}]}: for each open alert, the names that it has reached, is routed to, or escalates to next. */
@@ -73,8 +89,8 @@ final class RoutingReasons {
         return all;
     }
 
-    private static void add(Map<String, Set<String>> byRule, String rule, List<String> names) {
-        byRule.computeIfAbsent(rule, any -> new TreeSet<>()).addAll(names);
+    private static <K> void add(Map<K, Set<String>> byOrigin, K origin, List<String> names) {
+        byOrigin.computeIfAbsent(origin, any -> new TreeSet<>()).addAll(names);
     }
 
     private static JsonObject reason(String kind, Set<String> to, String rule, ClusterMonitor monitor) {

@@ -1,7 +1,6 @@
 package io.tocsin.monitor.simulate;
 
 import io.tocsin.bus.AlertJson;
-import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
@@ -29,7 +28,6 @@ import java.util.TreeSet;
 final class PreviewSteps {
     private static final int MOST_ESCALATIONS = 100;
     private static final int MOST_STEPS = 20;
-    private static final String BY_DEFAULTS = "defaults: 4 sends critical alerts to oncall";
 
     private final RuleSet rules;
     private final Recipients recipients;
@@ -271,26 +269,9 @@ final class PreviewSteps {
                     .put("unreached", behind.isEmpty() ? unreached : null)
                     .put("for", consequence == null ? null : name(routed))
                     .put("rule", AlertJson.rule(rules.ref(named.rule)));
-            if (isAddedByKeyAlerts(named)) {
-                return to.put("setting", "receivers." + named.name + ".alerts");
-            }
-            return isAddedByDefaults(named) ? to.put("setting", BY_DEFAULTS) : to;
-        }
-
-        /** A receiver with the key {@code alerts} rides on a default rule, at a site that may have neither PagerDuty nor Slack. */
-        private boolean isAddedByKeyAlerts(Named named) {
-            AlertConclusions concluded = monitor.session().concluded();
-            return concluded.isFallback(named.rule)
-                    && recipients.settings().defaultRoutes().containsKey(named.name)
-                    && !concluded.writtenNames(named.alertId, named.rule).contains(named.name);
-        }
-
-        /** The rota rides on the rule "critical goes to PagerDuty", whose name would explain nothing. */
-        private boolean isAddedByDefaults(Named named) {
-            AlertConclusions concluded = monitor.session().concluded();
-            return concluded.isFallback(named.rule)
-                    && concluded.writtenNames(named.alertId, named.rule).stream()
-                            .anyMatch(written -> recipients.isAddedByDefaults(named.name, written));
+            RouteSetting.of(monitor, named.alertId, named.rule, named.name)
+                    .ifPresent(setting -> to.put("setting", setting));
+            return to;
         }
     }
 }

@@ -8,7 +8,7 @@
  *   <li>{@link ClusterSimulator} runs one monitor on the caller's time.
  *   <li>{@link SimulatedOutbox} delivers its notifications, with a {@link SimulatedDispatcher} for each receiver.
  *   <li>{@link RoutePreview} finds out who would be notified. {@link AssumedAlert} is the question, and
- *       {@link ClusterSketch} has the nodes.
+ *       {@link ClusterSketch} has the nodes. {@link RouteSetting} names the setting behind a route, also for {@code why}.
  * </ul>
  */
 package io.tocsin.monitor.simulate;

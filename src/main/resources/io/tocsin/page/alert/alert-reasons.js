@@ -6,7 +6,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { capitalize, formatNumber, formatTime, humanize, inLocalTime } from '../format.js';
 import { linkTo } from '../router.js';
-import { ruleLink, ruleText } from '../rules/rule-text.js';
+import { routeReason, ruleLink, ruleText } from '../rules/rule-text.js';
 import { serverNow } from '../server-clock.js';
 
 /** Fields of a fact that are not shown among its values. */
@@ -26,8 +26,8 @@ export function suppressions(list) {
 
 /** The rows and rules that route an open alert at present, and those behind its next escalation. */
 export function routing(alert, list = []) {
-  return html`<section class="routing">${list.length ? html`<h3>Routed at present</h3><ul class="route-names">${list.map(({ kind, to, rule, delayed_until: until }) => html`<li>
-      <span>${kind === 'route' ? '' : 'Next level: '}<b>${to.join(', ') || 'nobody'}</b>${until ? `, delayed until ${inLocalTime(until)}` : ''}</span>${ruleLink(rule)}</li>`)}</ul>` : nothing}
+  return html`<section class="routing">${list.length ? html`<h3>Routed at present</h3><ul class="route-names">${list.map(({ kind, to, delayed_until: until, ...origin }) => html`<li>
+      <span>${kind === 'route' ? '' : 'Next level: '}<b>${to.join(', ') || 'nobody'}</b>${until ? `, delayed until ${inLocalTime(until)}` : ''}</span>${routeReason(origin)}</li>`)}</ul>` : nothing}
     <p class="small"><a href=${testLink(alert)}>Who would be notified?</a></p></section>`;
 }
 

@@ -9,7 +9,7 @@ import { iconLabel } from '../icons.js';
 import { ZONE } from '../planned-time.js';
 import { cachedGet, invalidate } from '../query-cache.js';
 import { route, updateQuery } from '../router.js';
-import { ruleLink } from '../rules/rule-text.js';
+import { routeReason, ruleLink } from '../rules/rule-text.js';
 import { loadingText } from '../ui.js';
 
 const PATH = '/api/v1/routes/test';
@@ -71,7 +71,7 @@ function words({ alert_type: type, node }, labels) {
 function step({ at, after, every, last_at: lastAt, suppressed, to }, what) {
   return html`<li><h3>${time(at)} <span class="small">${what}${after === '0s' ? '' : ` after ${after}`}${every ? `, then every ${every} until ${time(lastAt)}` : ''}</span></h3>
     ${suppressed ? html`<p class="tone-warn">Nothing is sent: ${inLocalTime(suppressed)}</p>` : nothing}
-    <ul class="route-names">${to.map((one) => html`<li><span>${recipient(one)}</span>${one.setting ? html`<span class="small">${one.setting}</span>` : ruleLink(one.rule)}</li>`)}</ul></li>`;
+    <ul class="route-names">${to.map((one) => html`<li><span>${recipient(one)}</span>${routeReason(one)}</li>`)}</ul></li>`;
 }
 
 function recipient({ name, person, receivers, unreached, for: consequence }) {

@@ -36,3 +36,8 @@ function highlight(line) {
 export function ruleLink({ name, file, line }) {
   return html`<span class="small"><a href=${linkTo('rules', name)}>${name}</a> ${file}:${line}</span>`;
 }
+
+/** What explains a route: its setting, such as "receivers.ntfy.alerts", or else a link to its row or rule. */
+export function routeReason({ setting, rule }) {
+  return setting ? html`<span class="small">${setting}</span>` : ruleLink(rule);
+}
