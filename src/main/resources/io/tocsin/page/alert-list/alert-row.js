@@ -120,9 +120,16 @@ export function alertRow(alert, { check, nested, size, guess, fold }) {
     </div>
     ${sparkline(alert)}
     <div class="timing"><time datetime=${startedAt(alert)} title=${formatTime(startedAt(alert), serverNow())}>${age} ago</time>
-      <span class="small">${nested && hasCause(alert) ? 'consequence' : escalationText(alert)}</span></div>
+      ${nextStep(nested && hasCause(alert) ? 'consequence' : escalationText(alert))}</div>
     ${actionButtons(alert)}
   </article>`;
+}
+
+/** What happens next to an alert. Of "silenced by ann until 07:00", the name is cut short if there is no room, and never the time. */
+function nextStep(text) {
+  const at = text.lastIndexOf(' until ');
+  return at < 0 ? html`<span class="small" title=${text}>${text}</span>`
+    : html`<span class="small with-end" title=${text}><span>${text.slice(0, at)}</span> <span class="end">${text.slice(at + 1)}</span></span>`;
 }
 
 /** The CSS classes of an alert. Only one that needs work has the colour of its severity. */

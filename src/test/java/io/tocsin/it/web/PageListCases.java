@@ -135,6 +135,30 @@ class PageListCases {
     }
 
     @Test
+    void endOfASilenceIsWholeAtEveryWidth() {
+        String until = Instant.now().plusSeconds(3 * 86_400).toString();
+        tocsin.put(fresh("muted", "critical", "the queue is long")
+                .put("cluster", "muted")
+                .put(
+                        "suppression",
+                        JsonObject.of("kind", "silence", "by", "annabelle.lee@ops.example.org", "until", until)));
+        page.locator("#search").fill("cluster:muted");
+        assertThat(row("muted").locator(".timing")).containsText("silenced by annabelle.lee@ops.example.org until ");
+        for (int width : List.of(390, 901, 1280)) {
+            page.setViewportSize(width, Browser.Look.WIDE.height());
+            page.evaluate(PageViewCases.TWO_FRAMES);
+            assertThat(row("muted").locator(".end").evaluate("""
+                            end => {
+                              const own = end.getBoundingClientRect();
+                              return own.width > 0 && [end.parentElement, end.closest('.alert-row')].map(one => one.getBoundingClientRect())
+                                .every(box => own.left >= box.left && own.right <= box.right + 1 && own.bottom <= box.bottom + 1);
+                            }"""))
+                    .as("whole at %d", width)
+                    .isEqualTo(true);
+        }
+    }
+
+    @Test
     void acknowledgementIsSentUnlessItIsUndone() {
         Browser.stopClock(page);
         button(MEMORY, "ack").click();
