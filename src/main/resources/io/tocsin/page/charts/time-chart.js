@@ -2,6 +2,7 @@
  * The `<time-chart>` element: line charts over time, drawn by uPlot.
  * @module
  */
+import { html, render } from '../lib/lit-html.js';
 import { formatNumber, formatValue } from '../format.js';
 
 const DARK_MODE = matchMedia('(prefers-color-scheme: dark)');
@@ -26,6 +27,8 @@ export function lineStyle(n) {
 class TimeChart extends HTMLElement {
   #data = null;
   #plot = null;
+  /** Names the limits below the plot, where no label can cover a line. */
+  #limitKey = Object.assign(document.createElement('div'), { className: 'limit-key' });
   #drawnAt = 0;
   #resizeObserver = new ResizeObserver(() => this.#resize());
   #onThemeChange = () => this.#createPlot();
@@ -50,6 +53,7 @@ class TimeChart extends HTMLElement {
     this.#drawnAt = Date.now();
     this.setAttribute('role', 'img');
     this.setAttribute('aria-label', description(data));
+    render((data.limits ?? []).map(limitLabel), this.#limitKey);
     if (!this.isConnected) return;
     const same = before && this.#plot && before.lines.length === data.lines.length
       && before.lines.every((line, i) => line.name === data.lines[i].name);
@@ -72,6 +76,7 @@ class TimeChart extends HTMLElement {
     this.#plot = null;
     if (!Plot || !this.#data || !this.isConnected || !this.clientWidth) return;
     this.#plot = new Plot(this.#options(Plot), columns(this.#data), this);
+    this.append(this.#limitKey);
   }
 
   #options(Plot) {
@@ -119,7 +124,7 @@ class TimeChart extends HTMLElement {
     return [this.#data.min === min ? min : min - margin, this.#data.max === max ? max : max + margin];
   }
 
-  /** Draws limits as horizontal lines, events as vertical ones, and their labels on top of everything. */
+  /** Draws limits as horizontal lines, and events as vertical ones with their labels on top of everything. */
   #annotate(plot, colour, font) {
     const { ctx, bbox } = plot;
     const scale = devicePixelRatio;
@@ -128,14 +133,9 @@ class TimeChart extends HTMLElement {
     ctx.save();
     ctx.font = font.replace('11px', `${11 * scale}px`);
     const labels = [];
-    for (const { limit, severity, set_by: row } of this.#data.limits ?? []) {
+    for (const { limit, severity } of this.#data.limits ?? []) {
       const y = plot.valToPos(limit, 'y', true);
-      const ink = colour(severity === 'critical' ? '--crit' : '--warn');
-      drawLine(ctx, ink, [5 * scale, 4 * scale], [bbox.left, y, right, y]);
-      const text = `limit ${formatNumber(limit)}${row ? ` (${row})` : ''}`;
-      const baseline = y - bbox.top > 16 * scale ? y - 4 * scale : y + 13 * scale;
-      const box = { x: bbox.left + 5 * scale, y: baseline, width: ctx.measureText(text).width + 8 * scale, height: 13 * scale };
-      labels.push({ text, ink, ...placeLabel(box, labels, right) });
+      drawLine(ctx, colour(severity === 'critical' ? '--crit' : '--warn'), [5 * scale, 4 * scale], [bbox.left, y, right, y]);
     }
     for (const { at, text } of this.#data.events ?? []) {
       const x = plot.valToPos(at / 1000, 'x', true);
@@ -150,20 +150,9 @@ class TimeChart extends HTMLElement {
   }
 }
 
-/** @typedef {{x: number, y: number, width: number, height: number}} LabelBox The room that a label takes, in pixels of the canvas. */
-
-/**
- * Moves a label to the right of those that it would cover, or below them if there is no room.
- * @param {LabelBox} box where it would stand alone
- * @param {LabelBox[]} placed the labels that have their place, all of the same height
- * @param {number} right the right edge of the chart
- * @returns {LabelBox}
- */
-export function placeLabel(box, placed, right) {
-  const near = placed.filter(({ y }) => Math.abs(y - box.y) < box.height);
-  if (!near.length) return box;
-  const x = Math.max(...near.map((other) => other.x + other.width));
-  return x + box.width <= right ? { ...box, x } : placeLabel({ ...box, y: box.y + box.height }, placed, right);
+function limitLabel({ limit, severity, set_by: row }) {
+  return html`<span><svg class="line-sample ${severity === 'critical' ? 'tone-crit' : 'tone-warn'}" viewBox="0 0 26 4" aria-hidden="true"><path
+    d="M0 2h26" stroke-dasharray="5 4"/></svg> ${severity} limit ${formatNumber(limit)}${row ? ` (${row})` : ''}</span>`;
 }
 
 function drawLine(ctx, ink, dash, [fromX, fromY, toX, toY]) {

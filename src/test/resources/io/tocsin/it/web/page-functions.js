@@ -202,13 +202,6 @@ async (assets) => {
   check('figures apply to open alerts of the same severity', [...live.alerts.values()].map(({ value }) => value), [null, 91, null]);
   state.stopLiveUpdates();
 
-  // labels of limits
-  const { placeLabel } = await import(`${assets}time-chart.js`);
-  const box = (x, y) => ({ x, y, width: 50, height: 13 });
-  check('labels of distant limits stay in place', placeLabel(box(5, 40), [box(5, 20)], 300), box(5, 40));
-  check('labels of close limits stand side by side', placeLabel(box(5, 25), [box(5, 20), box(55, 28)], 300), box(105, 25));
-  check('a label without room moves down', placeLabel(box(5, 25), [box(5, 20)], 100), box(5, 38));
-
   // exceptions
   const { offeredRows, exceptionsOf } = await import(`${assets}exceptions.js`);
   const offered = (fields, raised) => offeredRows(alert('a', fields), raised)[0][1];
