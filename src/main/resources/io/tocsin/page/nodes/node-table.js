@@ -57,7 +57,7 @@ export function stateOf(node) {
   const silent = node.silent || (!node.status && !node.last_seen);
   // a site whose proxy returns 502 is silent too, but its check says what is wrong
   if (unheard || (silent && !node.failing_check)) return { word, text: 'Not reporting' };
-  const wrong = word === 'critical' || SEVERITIES[severity] === 'warning' || silent || (node.status && node.status !== 'healthy');
+  const wrong = word === 'critical' || SEVERITIES[severity] === 'warning' || node.failing_check || (node.status && node.status !== 'healthy');
   return wrong ? { word, text: node.failing_check ? 'Check fails' : 'Problem' } : { word: 'healthy', text: 'Healthy' };
 }
 

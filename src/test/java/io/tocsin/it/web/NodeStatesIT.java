@@ -62,6 +62,12 @@ class NodeStatesIT {
                 assertThat(page.locator(".title-line")).containsText("1 with a problem, 1 not reporting");
                 FleetBrowser.inspect(tab, "node-states");
 
+                tocsin.http()
+                        .telemetry(JsonObject.of(
+                                "type", "health_check", "node", "api-1", "check_name", "ready", "result", "fail"));
+                assertThat(page.locator(".node-table tbody tr:has-text('api-1')"))
+                        .containsText("Check fails");
+
                 shop.locator("a").click();
                 assertThat(page.locator(".view-header")).containsText("502");
                 assertThat(page.locator(".view-header")).not().containsText("Last heard");
