@@ -56,22 +56,22 @@ final class PageJudge {
         // a forbidden text such as "Fatal error" says more than what is missing because of it
         BodySearch.Result banned = forbidden == null ? BodySearch.Result.NOT_FOUND : forbidden.in(page.text());
         String error = switch (banned) {
-            case FOUND -> "contains the forbidden text /" + checks.bodyNot() + "/";
+            case FOUND -> "contains the forbidden text " + PageWords.expression(checks.bodyNot());
             case TOO_COSTLY -> tooCostly(page, checks.bodyNot());
             case NOT_FOUND -> wanted == null ? null : wantedError(page, mayQuote);
         };
         if (error == null && forbidden != null && page.cut()) {
             error = "is longer than " + ResponseBody.MOST + ", where the probe stopped reading, so the rest may contain"
-                    + " the forbidden text /" + checks.bodyNot() + "/";
+                    + " the forbidden text " + PageWords.expression(checks.bodyNot());
         }
         return new Verdict(error == null ? inJson : error, values, page.cut());
     }
 
     private String wantedError(PageText page, boolean mayQuote) {
         String missing = page.cut()
-                ? "has no match of /" + settings.body() + "/ in its first " + ResponseBody.MOST
+                ? "has no match of " + PageWords.expression(settings.body()) + " in its first " + ResponseBody.MOST
                         + ", where the probe stopped reading"
-                : returned(page) + " without a match of /" + settings.body() + "/";
+                : returned(page) + " without " + PageWords.match(settings.body());
         return switch (wanted.in(page.text())) {
             case FOUND -> null;
             case NOT_FOUND -> missing + beginning(page, mayQuote) + page.remark();
@@ -92,7 +92,9 @@ final class PageJudge {
     /** The response to a request body is not quoted, as it may repeat that in any spelling, or have the token of a log-in. */
     private String beginning(PageText page, boolean mayQuote) {
         return mayQuote && settings.request().body() == null && !page.text().isEmpty()
-                ? ", it begins " + quoted(page.text())
+                ? PageWords.title(page.text())
+                        .map(title -> ", its title is " + quoted(title))
+                        .orElseGet(() -> ", it begins " + quoted(page.text()))
                 : "";
     }
 

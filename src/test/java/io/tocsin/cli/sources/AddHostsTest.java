@@ -447,7 +447,7 @@ class AddHostsTest {
                 .contains("now has this forbidden text", "it fails just now", "contains the forbidden text");
         assertThat(site.config()).contains("body: ", "body_not: ");
         assertThat(run(add + " --contains Total").out()).contains("has another expected text");
-        assertThat(run(add + "/other --contains T.tal").out()).contains("without a match of /T\\.tal/");
+        assertThat(run(add + "/other --contains T.tal").out()).contains("without \"T.tal\"");
         assertThat(run("add web-1 --contains Total").err()).contains("--contains needs the URL of a page");
         assertThat(run(add + " --not-contains=").err()).contains("--not-contains is empty");
     }

@@ -215,7 +215,7 @@ class NetworkProbeTest {
         ProbeResult answer = http("/ok", 0, "state: sleeping", LONG_TIMEOUT);
 
         assertThat(answer.result()).isEqualTo(CheckResult.FAIL);
-        assertThat(answer.error()).contains("/state: sleeping/", "begins \"state: ready\"");
+        assertThat(answer.error()).contains("\"state: sleeping\"", "begins \"state: ready\"");
     }
 
     @Test

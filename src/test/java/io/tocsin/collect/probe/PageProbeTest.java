@@ -82,9 +82,17 @@ class PageProbeTest {
 
         assertThat(error("body: Add to cart")).isNull();
         assertThat(error("body: Add to cart, body_not: Fatal error")).isNull();
-        assertThat(error("body: socks, body_not: to cart")).isEqualTo("contains the forbidden text /to cart/");
+        assertThat(error("body: socks, body_not: to cart")).isEqualTo("contains the forbidden text \"to cart\"");
         assertThat(error("body: Sold out"))
-                .startsWith("returned a body of 208011 characters without a match of /Sold out/, it begins \"<p>socks");
+                .startsWith("returned a body of 208011 characters without \"Sold out\", it begins \"<p>socks");
+    }
+
+    @Test
+    void errorNamesThePlainTextAndTheTitleOfThePage() throws Exception {
+        page("<!doctype html>\n<html><head><TITLE lang=en> Back soon </TITLE></head><body>Sorry</body></html>");
+
+        assertThat(error("body: '[$]5\\.00'")).endsWith("without \"$5.00\", its title is \"Back soon\"");
+        assertThat(error("body: '\\d+ items'")).contains("without a match of /\\d+ items/");
     }
 
     @ParameterizedTest
@@ -109,7 +117,7 @@ class PageProbeTest {
 
         page("x".repeat(LIMIT - 2) + "end");
         assertThat(error("body: end"))
-                .startsWith("has no match of /end/ in its first 4 MiB, where the probe stopped reading");
+                .startsWith("has no match of \"end\" in its first 4 MiB, where the probe stopped reading");
         assertThat(error("body_not: Fatal")).startsWith("is longer than 4 MiB, where the probe stopped reading");
         assertThat(error("json: {/a: b}")).endsWith("so its JSON cannot be checked");
     }
@@ -278,7 +286,7 @@ class PageProbeTest {
         page("{\"error\": \"wrong password hünter-2\"}");
 
         assertThat(error("request_body: 'user=ann&password=h%C3%BCnter-2', body: Welcome"))
-                .endsWith("without a match of /Welcome/");
+                .endsWith("without \"Welcome\"");
         assertThat(error("method: PUT, request_body: '{\"pin\":\"hünter-2\"}', json: {/error: none}"))
                 .isEqualTo("returned \"wrong password ***\" at /error, expected \"none\"");
         assertThat(error("request_body: <a/>, headers: {content-type: text/xml}"))
