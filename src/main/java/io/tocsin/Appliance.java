@@ -531,8 +531,7 @@ public final class Appliance implements AutoCloseable {
         }
         settings.mistakes().forEach(mistake -> LOG.error(LogFamily.FAILURE, "❌ {}", mistake));
         warnings.forEach(warning -> LOG.warn(LogFamily.ACTION, "⚠️ {}", warning));
-        Set<String> unknown = new TreeSet<>(rules.routedReceivers());
-        unknown.removeIf(onCall.get()::covers);
+        Set<String> unknown = StartupBanner.missingReceivers(settings, rules, onCall.get());
         if (!unknown.isEmpty()) {
             LOG.warn(
                     LogFamily.ACTION,

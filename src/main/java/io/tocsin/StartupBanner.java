@@ -9,12 +9,16 @@ import io.tocsin.membership.Membership;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Text;
 import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.oncall.DefaultRoute;
+import io.tocsin.oncall.Recipients;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +34,22 @@ final class StartupBanner {
                 .put("target", "rules")
                 .put("outcome", "ok")
                 .put("detail", "taken, hash " + rules.hash());
+    }
+
+    /**
+     * The names that routes have and the configuration lacks, sorted. Nobody has to use {@code slack} and {@code pagerduty}, so the default
+     * rules count only if there are receivers and they lead to none.
+     */
+    static Set<String> missingReceivers(Settings settings, RuleSet rules, Recipients recipients) {
+        Set<String> names = new TreeSet<>(rules.routedReceivers());
+        boolean onlyLog = settings.receiversWithoutWays().size() == 1;
+        if (onlyLog || DefaultRoute.NAMES.stream().anyMatch(recipients::covers)) {
+            Set<String> written = new TreeSet<>(rules.receiversOfRules(false));
+            rules.routes().rows().forEach(row -> written.addAll(row.target().receivers()));
+            names.removeIf(name -> DefaultRoute.NAMES.contains(name) && !written.contains(name));
+        }
+        names.removeIf(recipients::covers);
+        return names;
     }
 
     /** {@code rulesFrom} says where the rules were read. */
@@ -59,9 +79,7 @@ final class StartupBanner {
                                         .collect(Collectors.joining(", ")))
                 .with(
                         "Receivers",
-                        settings.receiversWithoutWays().stream()
-                                .map(ReceiverSettings::name)
-                                .collect(Collectors.joining(", ")))
+                        receivers(settings))
                 .with("Store", settings.store().url())
                 .with(
                         "Bus",
@@ -71,6 +89,11 @@ final class StartupBanner {
                                         + Text.counted(members.size(), "member")
                                         + (members.keyId() == null ? "" : ", key " + members.keyId()))
                 .with("Stop", "Ctrl-C");
+    }
+
+    private static String receivers(Settings settings) {
+        String names = settings.receiversWithoutWays().stream().map(ReceiverSettings::name).collect(Collectors.joining(", "));
+        return settings.receivers().size() == 1 ? names + " only; to get alerts on your phone: ./tocsin add ntfy URL" : names;
     }
 
     private static String accounts(HttpSettings http) {
