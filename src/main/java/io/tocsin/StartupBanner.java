@@ -58,7 +58,7 @@ final class StartupBanner {
                 rules.rules().stream().collect(Collectors.groupingBy(RuleInfo::family, Collectors.counting())));
         return LogBlock.of("★ TOCSIN IS UP ★")
                 .with("Version", ProductVersion.running().description())
-                .with("API", address)
+                .with("API", api(settings, address))
                 .with("Accounts", accounts(settings.http()))
                 .with(
                         "Rules",
@@ -77,9 +77,7 @@ final class StartupBanner {
                                         .map(one -> one.cluster() + " (" + Text.counted(one.size(), "node")
                                                 + ", quorum " + one.quorum() + ")")
                                         .collect(Collectors.joining(", ")))
-                .with(
-                        "Receivers",
-                        receivers(settings))
+                .with("Receivers", receivers(settings))
                 .with("Store", settings.store().url())
                 .with(
                         "Bus",
@@ -91,9 +89,23 @@ final class StartupBanner {
                 .with("Stop", "Ctrl-C");
     }
 
+    /** An address such as 0.0.0.0 is none that a browser can open. */
+    private static String api(Settings settings, String address) {
+        if (!List.of("0.0.0.0", "::").contains(settings.http().host())) {
+            return address;
+        }
+        String listens = address.substring(0, address.indexOf(':')) + " on port "
+                + address.substring(address.lastIndexOf(':') + 1) + " of every address of this machine";
+        return settings.link() == null ? listens : settings.link() + " (" + listens + ")";
+    }
+
     private static String receivers(Settings settings) {
-        String names = settings.receiversWithoutWays().stream().map(ReceiverSettings::name).collect(Collectors.joining(", "));
-        return settings.receivers().size() == 1 ? names + " only; to get alerts on your phone: ./tocsin add ntfy URL" : names;
+        String names = settings.receiversWithoutWays().stream()
+                .map(ReceiverSettings::name)
+                .collect(Collectors.joining(", "));
+        return settings.receivers().size() == 1
+                ? names + " only; to get alerts on your phone: ./tocsin add ntfy URL"
+                : names;
     }
 
     private static String accounts(HttpSettings http) {

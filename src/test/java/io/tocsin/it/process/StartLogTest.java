@@ -7,6 +7,7 @@ import io.tocsin.it.LocalAppliance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +22,8 @@ class StartLogTest {
         if (!row.isEmpty()) {
             Files.writeString(rules.resolve("routing/teams.csv"), "labels,receivers,escalate\n" + row + "\n");
         }
-        try (LocalAppliance tocsin = new LocalAppliance(home, rules).config(config).start()) {
+        try (LocalAppliance tocsin =
+                new LocalAppliance(home, rules).config(config).start()) {
             return tocsin.output();
         }
     }
@@ -29,6 +31,19 @@ class StartLogTest {
     @Test
     void plainInstallationGetsAHintAndNoWarningAboutSlackOrPagerDuty() throws IOException {
         assertThat(startWith("{}", "")).contains("./tocsin add ntfy URL").doesNotContain("there is no receiver");
+    }
+
+    @Test
+    void serverOnEveryAddressIsShownByItsLink() throws IOException {
+        Path tokens = Files.writeString(home.resolve("tokens"), "ann admin sha256:" + "0".repeat(64) + "\n");
+        Files.setPosixFilePermissions(tokens, PosixFilePermissions.fromString("rw-------"));
+        String config = """
+                http: {host: 0.0.0.0, link: "https://tocsin.example.org"}
+                accounts: {tokens_file: "%s"}
+                """.formatted(tokens);
+
+        assertThat(startWith(config, ""))
+                .containsPattern("API\\W+https://tocsin.example.org \\(http on port \\d+ of every address");
     }
 
     @Test
