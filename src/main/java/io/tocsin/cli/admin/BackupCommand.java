@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,6 +32,9 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"", "Example:", "  ./tocsin backup tocsin-backup.zip"})
 public final class BackupCommand extends Subcommand {
+    /** So many files of one folder are named, and more are only counted. */
+    private static final int NAMED_FILES = 4;
+
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("'tocsin-'yyyyMMdd-HHmmss'.zip'").withZone(ZoneOffset.UTC);
 
@@ -95,9 +101,24 @@ public final class BackupCommand extends Subcommand {
         return document.put("database_command", dump);
     }
 
+    /** Counts the files of a folder that has many, as that of the exporters has: {@code config/exporters (36 files)}. */
+    private static List<String> byFolder(List<String> saved) {
+        Map<String, List<String>> folders = new LinkedHashMap<>();
+        for (String entry : saved) {
+            // an entry with a remark, such as the rules folder with its number of files, stays as it is
+            String folder = entry.endsWith(")") ? entry : entry.substring(0, Math.max(0, entry.lastIndexOf('/')));
+            folders.computeIfAbsent(folder.isEmpty() ? entry : folder, any -> new ArrayList<>())
+                    .add(entry);
+        }
+        List<String> shown = new ArrayList<>();
+        folders.forEach((folder, files) ->
+                shown.addAll(files.size() > NAMED_FILES ? List.of(folder + " (" + files.size() + " files)") : files));
+        return shown;
+    }
+
     private void print(Path backup, BackupWriter.Written written, String dump) {
         reply.line(backup.toString());
-        reply.note("saved " + String.join(", ", written.saved()));
+        reply.note("saved " + String.join(", ", byFolder(written.saved())));
         if (!written.foreign().isEmpty()) {
             reply.note("not saved, outside of Tocsin's folders: "
                     + written.foreign().stream().map(Path::toString).collect(Collectors.joining(", ")));

@@ -104,6 +104,20 @@ class BackupCommandsTest {
     }
 
     @Test
+    void manyFilesOfOneFolderAreCountedAndNamedOnlyInJson() throws IOException {
+        store("main");
+        for (int i = 0; i < 30; i++) {
+            write("exporters/app" + i + ".yaml", "drop: [debug_*]");
+        }
+
+        assertThat(run("backup", backup).err())
+                .contains(home + "/exporters (31 files), ", home + "/secrets/users")
+                .doesNotContain("app7.yaml");
+        assertThat(run("backup", folder.resolve("other.zip"), "-o", "json").out())
+                .contains("app7.yaml");
+    }
+
+    @Test
     void everythingIsSavedBesideARunningStore() throws IOException {
         try (SqlStore store = TestStores.sqlite(data)) {
             store.claim("main");
