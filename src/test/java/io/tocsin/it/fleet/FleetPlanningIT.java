@@ -115,7 +115,8 @@ class FleetPlanningIT {
             await().untilAsserted(() -> assertThat(fleet.twilio.messages())
                     .filteredOn(sms -> sms.to().equals("+436601000001"))
                     .extracting(FakeTwilio.Sms::body)
-                    .anyMatch(text -> text.contains("Your next shift is for db-oncall from Mon 21 Dec 09:00 CET")));
+                    .anyMatch(text ->
+                            text.contains("You stay on call for db-oncall from now until Mon 28 Dec 09:00 CET")));
 
             fullDiskReaches(fleet, "2026-12-22T03:00", "db-replica-01", "ann", "bob");
             fullDiskReaches(fleet, "2026-12-29T03:00", "db-replica-03", "bob", "ann");
