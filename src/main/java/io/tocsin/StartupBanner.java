@@ -42,7 +42,7 @@ final class StartupBanner {
      */
     static Set<String> missingReceivers(Settings settings, RuleSet rules, Recipients recipients) {
         Set<String> names = new TreeSet<>(rules.routedReceivers());
-        boolean onlyLog = settings.receiversWithoutWays().size() == 1;
+        boolean onlyLog = settings.receivers().size() == 1;
         if (onlyLog || DefaultRoute.NAMES.stream().anyMatch(recipients::covers)) {
             Set<String> written = new TreeSet<>(rules.receiversOfRules(false));
             rules.routes().rows().forEach(row -> written.addAll(row.target().receivers()));
