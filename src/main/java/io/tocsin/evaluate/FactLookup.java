@@ -59,6 +59,12 @@ public final class FactLookup {
         return facts.series().reading(key);
     }
 
+    /** The trend of a series; null if no rule asks for it, or it has too few readings. */
+    public Trend trend(String key) {
+        Series one = series(key);
+        return one == null || one.trend == null ? null : one.trend.newest();
+    }
+
     /** Visits the newest reading of every series, in the order of their first appearance, except for the metrics that no rule reads. */
     public void eachRead(Consumer<Reading> visitor) {
         for (Series one : facts.series().unpacked()) {

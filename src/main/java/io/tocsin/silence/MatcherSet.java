@@ -346,6 +346,11 @@ public final class MatcherSet {
                 .toList();
     }
 
+    /** The names of all labels that the matchers read; one may occur several times. */
+    public List<String> labelNames() {
+        return matchers.stream().map(Compiled::name).toList();
+    }
+
     /** The labels of which an alert must have one of some values, to look the matchers up by. */
     List<RequiredValues> requiredValues() {
         return matchers.stream()

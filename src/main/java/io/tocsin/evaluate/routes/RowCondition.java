@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The alerts that a row of a table of routes fits.
@@ -50,6 +51,18 @@ public record RowCondition(MatcherSet matchers, List<MatcherSet> exceptions, Set
             throw new IllegalArgumentException("the row never applies, as all its alerts are excepted");
         }
         return new RowCondition(matchers, compiled, severities, hours);
+    }
+
+    /** The labels that it reads, also in its exceptions, and of the alert's own fields {@code cluster}, {@code node} and {@code type}. */
+    public Stream<String> names() {
+        return Stream.concat(Stream.of(matchers), exceptions.stream())
+                .flatMap(some -> some.labelNames().stream())
+                .map(name -> switch (name) {
+                    case "__cluster__" -> "cluster";
+                    case "__node__" -> "node";
+                    case "__type__", "alertname" -> "type";
+                    default -> name;
+                });
     }
 
     /** Whether labels satisfy the matchers and no exception. */

@@ -1,6 +1,7 @@
 package io.tocsin.monitor.query;
 
 import io.tocsin.evaluate.DependencyFacts;
+import io.tocsin.evaluate.FactLookup;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.HealthCheck;
@@ -76,7 +77,8 @@ final class NodeMatrix {
             matrix.health.unhealthyNodes().forEach(matrix::node);
             matrix.health.degradedNodes().forEach(matrix::node);
         }
-        monitor.session().lookup().eachRead(matrix::add);
+        FactLookup facts = monitor.session().lookup();
+        facts.eachRead(reading -> matrix.add(reading, facts));
         JsonArray nodes = new JsonArray();
         new TreeMap<>(matrix.nodes).forEach((name, node) -> {
             if (only == null || only.equals(name)) {
@@ -107,9 +109,9 @@ final class NodeMatrix {
         return nodes.computeIfAbsent(name, any -> new Node());
     }
 
-    private void add(Reading reading) {
+    private void add(Reading reading, FactLookup facts) {
         if (reading instanceof ResourceUsage usage && nodes.containsKey(usage.node())) {
-            nodes.get(usage.node()).usage.add(usage);
+            nodes.get(usage.node()).usage.add(usage, facts.trend(usage.key()));
         }
         if (reading instanceof HealthCheck check && nodes.containsKey(check.node()) && CheckResults.fails(check)) {
             Node node = nodes.get(check.node());
@@ -148,6 +150,9 @@ final class NodeMatrix {
                         node.source == null ? null : node.source.lastSeen().toString())
                 .put("usage", node.usage.json())
                 .put("components", components);
+        if (node.usage.isStale()) {
+            json.put("stale_usage", true);
+        }
         return node.failing == null ? json : json.put("failing_check", CheckResults.failure(node.failing));
     }
 

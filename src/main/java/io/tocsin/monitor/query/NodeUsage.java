@@ -2,27 +2,67 @@ package io.tocsin.monitor.query;
 
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
+import io.tocsin.model.Rules;
+import io.tocsin.model.Trend;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The highest present usage of each resource of one node. A reading past its ttl is left out, so that it is not taken for current. */
+/**
+ * The highest present usage of each resource of one node, and the disk that will be full first. A reading past its ttl is left out, so
+ * that it is not taken for current.
+ */
 final class NodeUsage {
-    private final Map<ResourceType, ResourceUsage> highest = new EnumMap<>(ResourceType.class);
+    /** A trend knows one hour, which says little about a later time than this. */
+    private static final Duration FORECAST = Duration.ofDays(3);
 
-    void add(ResourceUsage reading) {
+    /** A disk fills at the slope of its last minutes only if it has risen above the hour before by so many minutes of that slope. */
+    private static final int SUSTAINED_MINUTES = 10;
+
+    private final Map<ResourceType, ResourceUsage> highest = new EnumMap<>(ResourceType.class);
+    private boolean any;
+    private ResourceUsage filling;
+    private double minutesLeft = FORECAST.toMinutes();
+
+    /** @param trend that of the reading's series; null if it has none */
+    void add(ResourceUsage reading, Trend trend) {
+        any = true;
         if (reading.fresh() && Double.isFinite(reading.usagePercent())) {
             highest.merge(reading.resourceType(), reading, (a, b) -> b.usagePercent() > a.usagePercent() ? b : a);
+            if (reading.resourceType() == ResourceType.DISK && trend != null && trend.fresh()) {
+                forecast(reading, trend);
+            }
+        }
+    }
+
+    /** Whether the node has reported a usage, but none that is still fresh. */
+    boolean isStale() {
+        return any && highest.isEmpty();
+    }
+
+    private void forecast(ResourceUsage disk, Trend trend) {
+        double pace = Math.min(trend.slopePerMinute(), (trend.mean() - trend.baselineMean()) / SUSTAINED_MINUTES);
+        double minutes = Rules.minutesUntil(100, disk.usagePercent(), pace);
+        if (minutes < minutesLeft) {
+            filling = disk;
+            minutesLeft = minutes;
         }
     }
 
     JsonObject json() {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("cpu_percent", percent(ResourceType.CPU))
                 .put("memory_percent", percent(ResourceType.MEMORY))
                 .put("disk_percent", percent(ResourceType.DISK))
                 .put("disk", nameOf(highest.get(ResourceType.DISK)));
+        if (filling != null) {
+            Instant full = filling.receivedAt().plus(Duration.ofMinutes((long) minutesLeft));
+            json.put("filling", JsonObject.of("disk", nameOf(filling), "full_at", full.toString()));
+        }
+        return json;
     }
 
     private Double percent(ResourceType type) {

@@ -125,9 +125,19 @@ public final class RoutePreview {
                 .put("at", start.toString())
                 .put("zone", setup.zone.normalized().getId().replaceFirst("^Z$", "UTC"))
                 .put("rule_hash", rules.hash())
+                .put("routed_by", new JsonArray(routedBy()))
                 .put("steps", steps.json())
                 .put("until", until.toString())
                 .put("notes", new JsonArray(List.copyOf(notes)));
+    }
+
+    /** What the rows of all tables ask about an alert, which tells a client the further questions that may have another answer. */
+    private List<String> routedBy() {
+        return rules.routes().rows().stream()
+                .flatMap(row -> row.condition().names())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Listed nodes that the question does not name are left out with their topology, or they would fall silent. */
