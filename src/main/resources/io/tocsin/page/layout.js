@@ -18,7 +18,7 @@ const NAVIGATION = [['now', 'Alerts'], ['nodes', 'Nodes'], ['checks', 'Checks'],
 /** The page of the manual that explains each view. */
 const MANUAL_PAGES = {
   __proto__: null,
-  now: 'guides/problems',
+  now: 'guides/first-screen',
   alert: 'reference/web-ui?section=views',
   nodes: 'guides/nodes-and-checks',
   node: 'guides/nodes-and-checks',
@@ -87,7 +87,8 @@ function closeOnEscape(event) {
   event.currentTarget.querySelector('.menu-button').focus();
 }
 
-function connectionStatus() {
+/** How the page is connected, as `{text, icon, ok}`. Unless it is ok, nothing that the page shows is known to be current. */
+export function connectionStatus() {
   const { connection, error } = live;
   if (connection === 'live' && error) return { text: 'Incomplete', icon: 'failed', ok: false };
   if (connection === 'live' && Date.now() - live.updatedAt < SILENCE_MS) return { text: 'Live', icon: 'dot', ok: true };

@@ -9,17 +9,22 @@ import { requestRender } from './render.js';
 import { serverNow } from './server-clock.js';
 
 const MAX_CONCURRENT = 6;
+/** A browser opens six connections to a host, and one has to be free for an acknowledgement, however slow these responses are. */
+const MAX_IN_BACKGROUND = 2;
 const EVICT_UNUSED_MS = 120_000;
+const RETRY_MS = 10_000;
 const RETRY_NOT_FOUND_MS = 60_000;
 /** A response is in use if it was read within this time: the page reads all that it shows every second. */
 const IN_USE_MS = 1_500;
 
 /**
- * @typedef {{data: any, error: Error|null, fetchedAt: number, updatedAt: number, usedAt: number, loading: boolean, invalid: boolean}} Entry
+ * @typedef {{data: any, error: Error|null, fetchedAt: number, updatedAt: number, usedAt: number, loading: boolean, invalid: boolean,
+ *   background?: boolean}} Entry
  * @type {Map<string, Entry>}
  */
 const entries = new Map();
 let running = 0;
+let maxRunning = MAX_CONCURRENT;
 
 /**
  * The cached response to a GET request; data is null until the first one arrives.
@@ -36,10 +41,26 @@ export function cachedGet(path, maxAge = 15_000) {
   }
   const now = Date.now();
   entry.usedAt = now;
+  entry.background = maxRunning < MAX_CONCURRENT;
   // a server without this endpoint is not asked every few seconds
-  const age = entry.error?.status === 404 ? Math.max(maxAge, RETRY_NOT_FOUND_MS) : maxAge;
-  if (running < MAX_CONCURRENT && !entry.loading && (entry.invalid || now - entry.fetchedAt > age)) fetchEntry(path, entry);
+  const age = entry.error?.status === 404 ? Math.max(maxAge, RETRY_NOT_FOUND_MS) : entry.error ? Math.min(maxAge, RETRY_MS) : maxAge;
+  if (running < maxRunning && !entry.loading && (entry.invalid || now - entry.fetchedAt > age)) fetchEntry(path, entry);
   return entry;
+}
+
+/**
+ * Runs a template whose responses can wait: few of them are fetched at a time, and none while the tab is hidden. The template
+ * itself has to say if one is outdated, as no banner does.
+ * @template T
+ * @param {() => T} template
+ */
+export function inBackground(template) {
+  maxRunning = document.visibilityState === 'hidden' ? 0 : MAX_IN_BACKGROUND;
+  try {
+    return template();
+  } finally {
+    maxRunning = MAX_CONCURRENT;
+  }
 }
 
 /** Has responses fetched again whose path begins with the prefix. */
@@ -61,7 +82,7 @@ export function replaceCached(path, data) {
 /** The oldest response in use that could not be updated: when it arrived, by the server's clock, and why; null if none. */
 export function outdatedResponse() {
   const inUse = Date.now() - IN_USE_MS;
-  const outdated = [...entries.values()].filter(({ data, error, usedAt }) => data !== null && error && usedAt > inUse);
+  const outdated = [...entries.values()].filter(({ data, error, usedAt, background }) => data !== null && error && !background && usedAt > inUse);
   return outdated.sort((a, b) => a.updatedAt - b.updatedAt)[0] ?? null;
 }
 

@@ -201,7 +201,7 @@ public final class FakeAppliance implements AutoCloseable {
         return commands;
     }
 
-    /** How often alerts were listed. */
+    /** How often open alerts were listed. */
     public int asked() {
         return asked.get();
     }
@@ -236,8 +236,10 @@ public final class FakeAppliance implements AutoCloseable {
     }
 
     private void list(RoutingContext ctx) {
-        asked.incrementAndGet();
         List<String> states = words(ctx, "state");
+        if (!states.isEmpty()) {
+            asked.incrementAndGet();
+        }
         List<String> severities = words(ctx, "severity");
         String key = ctx.request().getParam("key");
         int limit = Integer.parseInt(ctx.request().getParam("limit", "100"));

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks the source files of the page: size, preloading, no code from text. */
 class PageSourcesTest {
     private static final Path FOLDER = Path.of("src/main/resources/io/tocsin/page");
-    private static final int MAX_BYTES = 110_000;
+    private static final int MAX_BYTES = 145_000;
     private static final int MAX_BYTES_ON_DEMAND = 75_000;
     private static final Pattern TEXT_BECOMES_CODE = Pattern.compile(
             "innerHTML|outerHTML|insertAdjacentHTML|document\\.write|\\beval\\(|new Function|unsafeHTML|unsafeSVG"

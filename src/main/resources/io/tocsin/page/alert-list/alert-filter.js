@@ -106,7 +106,7 @@ export function fitsTerm({ operator, value }, found) {
  * Turns a search into a predicate. Every word has to match: "team:db" a part of that field or label, "team=db" and "team:=db"
  * all of it. Any other word is looked for in all texts, as is one that names a label which the alert does not have.
  */
-function searchMatcher(search) {
+export function searchMatcher(search) {
   const tests = terms(search).map(({ text, name, operator, value }) => {
     const word = text.toLowerCase();
     if (!name) return (alert) => searchText(alert).includes(word);
@@ -114,6 +114,8 @@ function searchMatcher(search) {
     return (alert) => {
       const values = [FIELDS[name]?.(alert) ?? [], labelValues(alert, name)].flat();
       if (values.length || FIELDS[name]) return values.some(fits);
+      // team="" asks for what has no team
+      if (value === '') return true;
       // "team=db" must not find the label "subteam=db"
       return (operator === '=' ? `${alert.message}\n${alert.subject}`.toLowerCase() : searchText(alert)).split(word).slice(0, -1)
         .some((before) => operator !== '=' || !/\w$/.test(before));
@@ -151,6 +153,11 @@ export function filterFromQuery(query) {
     group: query.get('group') ?? '',
     mine: query.has('mine'),
   };
+}
+
+/** Whether a filter asks for something that only an alert has, such as a severity. */
+export function asksForAlerts({ severities, state, mine }) {
+  return severities.length > 0 || Boolean(state) || mine;
 }
 
 /** Turns the search, the severities and the state of a filter into a predicate for alerts. */

@@ -1,10 +1,11 @@
 /**
- * The start page: counts by severity, who is on call, the clusters, and the list of open problems with search, filters and groups.
+ * The start page: counts by severity, who is on call, the clusters, the list of open problems with search, filters and groups, and
+ * the overview below it.
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { acknowledge, resolve } from '../alert/alert-actions.js';
-import { countAlerts, filterFromQuery, isChange, labelNames, SEVERITIES } from './alert-filter.js';
+import { asksForAlerts, countAlerts, filterFromQuery, isChange, labelNames, SEVERITIES } from './alert-filter.js';
 import { coveredNotice } from '../alert/alert-group.js';
 import { byLabelName } from '../alert/alert-labels.js';
 import { alertRow, foldText, headline, rowSize } from './alert-row.js';
@@ -13,15 +14,18 @@ import { clusterCards } from './cluster-cards.js';
 import { capitalize, formatCount, formatTime, inLocalTime, pluralize } from '../format.js';
 import { guessText, leaderOf } from './group-text.js';
 import { icon, iconLabel, toneClass } from '../icons.js';
+import { connectionStatus } from '../layout.js';
 import { live } from '../live-state.js';
 import { mineButton, myAlerts, onCallNow } from './my-alerts.js';
 import { filterProblems, foldProblems, groupProblems, LABEL_GROUPING, listedConsequences } from './problems.js';
+import { allClear, overview } from '../overview/overview.js';
 import { requestRender } from '../render.js';
 import { linkTo, route, updateQuery } from '../router.js';
 import { serverNow } from '../server-clock.js';
 import { selectField } from '../ui.js';
 import './virtual-list.js';
 
+const HEADER_HEIGHT = 52;
 const HEADING_HEIGHT = 52;
 const FOLD_HEIGHT = 40;
 /** How many problems of a large group are shown at first. */
@@ -30,10 +34,11 @@ const FREEZE_MS = 4_000;
 const GROUPINGS = [['', 'None'], ['cluster', 'Cluster'], ['node', 'Node'], ['type', 'Type']];
 
 /** The list as last computed, and the key of the data that it was computed from. */
-let list = { key: '', filterKey: '', layoutKey: '', ids: [], items: [], total: 0, hidden: 0 };
+let list = { key: '', filterKey: '', layoutKey: '', ids: [], items: [], found: [], hidden: 0 };
 let frozenUntil = 0;
-/** Says how to begin; loaded when the list is first empty. */
-let firstSteps;
+/** Whether the page has its form for no open problem, in which one line replaces the counts. It keeps its form while it is frozen. */
+let quiet = false;
+let sentence = '';
 /** Keys of the groups and causes that the user has unfolded. */
 const unfolded = new Set();
 /** The open alerts folded into problems, with their counts and the names of their labels, as of one version of the alerts. */
@@ -55,31 +60,54 @@ function currentSummary() {
 export function view() {
   const filter = filterFromQuery(route.query);
   const { counts } = currentSummary();
-  const { ids, items, total, hidden } = currentList(filter);
-  return html`<div class="start-page">
+  const { ids, items, found, hidden, frozen } = currentList(filter);
+  const { panels, verdict } = overview({ problems: currentSummary().problems, found, filter, held: frozen && frozenUntil > Date.now() });
+  const open = counts.firing + counts.acknowledged;
+  // another sentence could take another line
+  if (!frozen) sentence = verdict.text;
+  quiet = (frozen ? quiet : !open) && live.complete && connectionStatus().ok && !asksForAlerts(filter);
+  return html`<div class="start-page ${quiet ? 'quiet' : ''}">
     <h1 class="visually-hidden">Alerts</h1>
-    ${severityTiles(counts, filter)}
-    ${onCallNow()}
+    ${quiet ? nothing : [severityTiles(counts, filter), onCallNow()]}
     ${clusterCards()}
     <section class="panel list" aria-labelledby="list-title">
-      <div class="list-head">${checkBox('Select all listed problems', ids)}<h2 id="list-title">${capitalize(filter.state || 'open')} problems
-        <span class="count" role="status">${live.ready ? formatCount(total) : ''}</span></h2>
-        ${mineButton(filter)}${toolbar(filter, counts)}</div>
+      <div class="list-head">${quiet ? allClear({ ...verdict, text: sentence }, open, SEVERITIES.find((severity) => counts[severity])) : listTitle(filter, ids, found.length)}${toolbar(filter, counts)}</div>
       <virtual-list aria-label="Alerts" .items=${items}
         @pointermove=${freeze} @pointerleave=${onPointerLeave} @focusin=${freeze}></virtual-list>
-      ${items.length ? nothing : emptyState(filter, counts)}
+      ${items.length || quiet ? nothing : emptyState(filter, counts)}
     </section>
+    <div class="overview" @pointermove=${freezeUnlessAlertsWait} @pointerdown=${freeze} @pointerleave=${onPointerLeave} @focusin=${freeze}>${panels}</div>
     <div class="list-foot">
-      ${hidden > 0 ? html`<button class="new-alerts" @click=${unfreeze} @pointerleave=${onPointerLeave}>Show ${pluralize(hidden, 'new alert')}</button>` : nothing}
+      ${hidden > 0 ? html`<button class="new-alerts" @click=${showNewAlerts} @pointerleave=${onPointerLeave}>Show ${pluralize(hidden, 'new alert')}</button>` : nothing}
       ${coveredNotice()}${selectionBar()}</div></div>`;
 }
 
+function listTitle(filter, ids, total) {
+  return html`${checkBox('Select all listed problems', ids)}<h2 id="list-title">${capitalize(filter.state || 'open')} problems
+    <span class="count" role="status">${live.ready ? formatCount(total) : ''}</span></h2>${mineButton(filter)}`;
+}
+
 /**
- * Freezes the order of the list for a few seconds, so that no row moves away under the pointer or the focus. New alerts
- * wait behind a button meanwhile, and resolved ones stay in place.
+ * Freezes the order of the list and the overview for a few seconds, so that nothing moves away under the pointer or the focus. New
+ * alerts wait behind a button meanwhile, and resolved ones stay in place.
  */
 function freeze() {
   frozenUntil = Date.now() + FREEZE_MS;
+}
+
+/** The overview is most of the screen, so a pointer that only moves over it does not keep a new alert waiting for long. */
+function freezeUnlessAlertsWait() {
+  if (!list.hidden) freeze();
+}
+
+/** Whether the user has scrolled beyond the list. It is frozen then too: the overview stays in place, and the button tells of new alerts. */
+function isScrolledAway() {
+  return document.querySelector('.start-page .list')?.getBoundingClientRect().bottom < HEADER_HEIGHT;
+}
+
+function showNewAlerts() {
+  if (isScrolledAway()) window.scrollTo({ top: 0, behavior: 'instant' });
+  unfreeze();
 }
 
 function unfreeze() {
@@ -90,7 +118,7 @@ function unfreeze() {
 
 /** Unfreezes the list unless the pointer moves on to the button with the new alerts, which would disappear. */
 function onPointerLeave(event) {
-  if (frozenUntil && !event.relatedTarget?.closest?.('.new-alerts, virtual-list')) unfreeze();
+  if (frozenUntil && !event.relatedTarget?.closest?.('.new-alerts, virtual-list, .overview')) unfreeze();
 }
 
 /** The list for a filter, computed anew only if the filter, the window or an alert changed. */
@@ -99,7 +127,7 @@ function currentList(filter) {
   // no command may reach a selected alert that a new filter hides
   if (filterKey !== list.filterKey) clearSelection();
   const layoutKey = `${filterKey} ${filter.group} ${window.innerWidth} ${unfolded.size}`;
-  const frozen = frozenUntil > Date.now() && list.layoutKey === layoutKey && live.complete;
+  const frozen = (frozenUntil > Date.now() || isScrolledAway()) && list.layoutKey === layoutKey && live.complete;
   const mine = filter.mine ? myAlerts() : null;
   const key = `${layoutKey} ${live.version} ${frozen} ${mine?.version}`;
   if (key !== list.key) {
@@ -108,7 +136,7 @@ function currentList(filter) {
     const ids = frozen ? list.ids : causes;
     const items = frozen ? list.items.filter((item) => item.heading || findAlert(item.key)) : groupProblems(found, filter.group).flatMap(groupItems);
     const shown = new Set(ids);
-    list = { key, filterKey, layoutKey, ids, items, total: found.length, hidden: causes.filter((id) => !shown.has(id)).length };
+    list = { key, filterKey, layoutKey, frozen, ids, items, found, hidden: causes.filter((id) => !shown.has(id)).length };
   }
   return list;
 }
@@ -202,7 +230,7 @@ function toolbar(filter, counts) {
         placeholder="Search, or team=db node:web" @input=${(event) => updateQuery({ q: event.target.value })}>
       <kbd aria-hidden="true">/</kbd></label>
     ${selectField('state', 'State', states, filter.state)}
-    ${selectField('group', 'Group by', [...GROUPINGS, ...labels], filter.group)}
+    ${quiet ? nothing : selectField('group', 'Group by', [...GROUPINGS, ...labels], filter.group)}
   </form>`;
 }
 
@@ -212,19 +240,14 @@ function emptyState(filter, counts) {
       ? html`<div class="empty"><h3>Alerts could not be loaded</h3><p>${capitalize(live.error)}. Retrying automatically.</p></div>`
       : html`<div class="empty" aria-busy="true"><p>Loading…</p></div>`;
   }
-  if (filter.search || filter.severities.length || filter.state || filter.mine) {
+  if (filter.search || asksForAlerts(filter)) {
     return html`<div class="empty"><h3>No matching alerts</h3>
       <p>${pluralize(counts.firing + counts.acknowledged, 'open problem')} in total. <a href=${linkTo('now')}>Clear filters</a></p></div>`;
   }
-  if (live.connection === 'lost' || live.error) {
+  if (!connectionStatus().ok) {
     return html`<div class="empty"><h3>Open alerts are unknown</h3><p>There were none at the last update.</p></div>`;
   }
-  if (!firstSteps) {
-    firstSteps = () => nothing;
-    // the hint is not worth an error if it cannot be loaded
-    import('./first-steps.js').then((module) => { ({ firstSteps } = module); requestRender(); }, () => {});
-  }
-  return html`<div class="empty all-clear">${icon('healthy')}<h3>No open alerts</h3>${firstSteps()}</div>`;
+  return nothing;
 }
 
 /** Keyboard shortcuts of this view. */

@@ -16,12 +16,13 @@
  * @property {?string} node
  * @property {string} message
  * @property {?{component?: string}} [context]
- * @property {?object} [suppression]
+ * @property {?{kind?: string, restates_cause?: boolean}} [suppression]
  * @property {?Incident} [incident]
  */
 
 /** A visitor sees no difference between these. */
-const FAILED_PROBES = ['component_unhealthy', 'component_degraded', 'blackbox_probe_failed', 'node_failure', 'node_silent'];
+const FAILED_SITES = ['component_unhealthy', 'component_degraded', 'blackbox_probe_failed'];
+const FAILED_PROBES = [...FAILED_SITES, 'node_failure', 'node_silent'];
 const FEW = 3;
 const LONGEST = 100;
 
@@ -64,14 +65,17 @@ function brief(alert, other) {
 }
 
 /**
- * The line of a problem about its likely cause and its group, where what users feel comes first; empty if it has neither.
+ * The line of a problem about its likely cause, its group and the sites among its consequences, where what users feel comes first; empty
+ * if it has none of these.
  * @param {{cause: Alert, consequences: Alert[]}} problem
  */
 export function guessText({ cause: first, consequences }) {
   const { likely_cause: likely, released_by_guard: released, led_by: gone } = first.incident ?? {};
   const grouped = consequences.filter((each) => leaderOf(each) && each.id !== likely?.id)
     .sort((a, b) => Number(isAboutAProbe(b)) - Number(isAboutAProbe(a)));
+  const felt = consequences.filter(({ alert_type: type, suppression }) => suppression?.kind === 'consequence' && !suppression.restates_cause
+    && FAILED_SITES.includes(type));
   const label = likely || released || gone ? 'With it' : 'Probably because of it';
-  return [likely && `Probably because ${likely.text}`, grouped.length && `${label}: ${few(grouped.map((each) => brief(each, first)))}`]
-    .filter(Boolean).join('. ');
+  return [likely && `Probably because ${likely.text}`, grouped.length && `${label}: ${few(grouped.map((each) => brief(each, first)))}`,
+    felt.length && `Because of it: ${few([...new Set(felt.map((each) => brief(each, first)))])}`].filter(Boolean).join('. ');
 }

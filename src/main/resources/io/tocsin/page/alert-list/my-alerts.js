@@ -20,7 +20,8 @@ const MAX_ROTAS = 6;
 /** The version of the alerts for which the recipients were last asked for. */
 let asked = { version: -1, at: 0 };
 
-function onCall() {
+/** The response with the rotas and people. */
+export function onCall() {
   return cachedGet('/api/v1/oncall', ON_CALL_MS);
 }
 

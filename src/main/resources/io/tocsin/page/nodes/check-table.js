@@ -5,7 +5,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { capitalize, formatDuration, formatTime, humanize, inLocalTime, pluralize } from '../format.js';
 import { iconLabel } from '../icons.js';
-import { incompleteNotice, moreButton, notice, shownRows } from './inventory.js';
+import { byName, incompleteNotice, moreButton, notice, shownRows } from './inventory.js';
 import { live } from '../live-state.js';
 import { historyLine, loadHistory, took } from './probe-history.js';
 import { cachedGet } from '../query-cache.js';
@@ -24,7 +24,6 @@ const PROBE_STATES = { pass: 'up', fail: 'down' };
 const PASSING_STATES = { __proto__: null, component_unhealthy: 'often_fails', page_slow: 'slow' };
 /** The errors after which the duration of a check is no response time. */
 const NO_RESPONSE = /connection (was )?refused|no connection|no response|no route to|unreachable|not resolve/i;
-const names = new Intl.Collator('en', { numeric: true });
 
 /** The kinds of checks, with their texts. */
 export const KINDS = [['probe', 'Probes'], ['scrape', 'Scrape targets'], ['query', 'Queries'], ['job', 'Jobs']];
@@ -35,13 +34,15 @@ let computed = { answers: [], version: null, checks: [] };
 /**
  * The checks of all kinds in one form, the worst first.
  * @param {{cluster: string, node: string}} [only] the node whose checks are wanted
- * @returns {{checks: object[], loading: boolean, notices: any[]}} the notices say what is missing
+ * @param {number} [maxAge] milliseconds after which they are fetched again
+ * @returns {{checks: object[], loading: boolean, notices: any[], responses: {data: any, error: Error|null, fetchedAt: number}[]}} the
+ *   notices say what is missing
  */
-export function loadChecks(only) {
+export function loadChecks(only, maxAge = REFRESH_MS) {
   const sources = [
-    ['Probes', cachedGet(`/api/v1/checks${only ? `?${new URLSearchParams(only)}` : ''}`, REFRESH_MS)],
-    ['Scrape targets and queries', cachedGet('/api/v1/targets', REFRESH_MS)],
-    ['Jobs', cachedGet('/api/v1/checkins', REFRESH_MS)],
+    ['Probes', cachedGet(`/api/v1/checks${only ? `?${new URLSearchParams(only)}` : ''}`, maxAge)],
+    ['Scrape targets and queries', cachedGet('/api/v1/targets', maxAge)],
+    ['Jobs', cachedGet('/api/v1/checkins', maxAge)],
   ];
   const answers = sources.map(([, response]) => response.data);
   const [probes, targets, jobs] = answers;
@@ -53,6 +54,7 @@ export function loadChecks(only) {
   }
   return {
     checks: only ? computed.checks.filter(({ cluster, node }) => cluster === only.cluster && node === only.node) : computed.checks,
+    responses: sources.map(([, response]) => response),
     loading: sources.some(([, { data, error }]) => !data && !error),
     notices: [
       ...sources.filter(([, { data, error }]) => !data && error).map(([name, { error }]) => notice(`${name} are missing: ${error.message}.`)),
@@ -84,9 +86,9 @@ function withAlert(check, alerts) {
   return { ...check, state: PASSING_STATES[alert.alert_type], health: alert.severity === 'critical' ? 'unhealthy' : 'degraded', problem: alert.message };
 }
 
-function ofTarget({ job, cluster, node, target, up, error, problem, duration_ms: ms, last_scrape: at, watched, switched_off: off, unwatched }) {
+function ofTarget({ job, cluster, node, target, up, error, problem, duration_ms: ms, last_scrape: at, watched, switched_off: off, programs, unwatched }) {
   const [health, state] = { true: [problem ? 'degraded' : 'healthy', 'up'], false: ['unhealthy', 'down'] }[up] ?? ['unknown', 'new'];
-  return { kind: 'scrape', name: job, cluster, node, target, health, state, ms, at, problem: error ?? problem, watched, off, unwatched };
+  return { kind: 'scrape', name: job, cluster, node, target, health, state, ms, at, problem: error ?? problem, watched, off, programs, unwatched };
 }
 
 function ofQuery({ name, labels, expr, state, problem, duration_ms: ms, last_run: at }) {
@@ -104,13 +106,18 @@ function daysLeft({ expires }) {
 function worstFirst(a, b) {
   const rank = (check) => Math.min(HEALTH.indexOf(check.health), daysLeft(check) < SOON_DAYS ? 1 : Infinity);
   // the many scrape targets that are up come last
-  return rank(a) - rank(b) || (a.kind === 'scrape') - (b.kind === 'scrape') || names.compare(b.kind, a.kind)
-    || names.compare(a.name, b.name) || names.compare(a.node ?? '', b.node ?? '');
+  return rank(a) - rank(b) || (a.kind === 'scrape') - (b.kind === 'scrape') || byName(b.kind, a.kind)
+    || byName(a.name, b.name) || byName(a.node ?? '', b.node ?? '');
 }
 
 /** The state of a check, with an icon. */
 export function checkState({ health, state }) {
-  return iconLabel(health, state === 'ok' ? 'OK' : capitalize(humanize(state)));
+  return iconLabel(health, stateText(state));
+}
+
+/** The state of a check in words, such as "Often fails". */
+export function stateText(state) {
+  return state === 'ok' ? 'OK' : capitalize(humanize(state));
 }
 
 /** The table; `withNodes` adds the column of nodes, and the history of the checks in `shownAbove` is left out. */

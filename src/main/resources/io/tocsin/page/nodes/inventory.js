@@ -13,6 +13,9 @@ const PAGE_SIZE = 100;
 /** These say how a node is scraped, and nothing about the node. */
 const HIDDEN_LABELS = new Set(['instance', 'job', 'metrics_path']);
 
+/** The order of names, in which web-2 comes before web-10. */
+export const byName = new Intl.Collator('en', { numeric: true }).compare;
+
 /** The search field, whose text is in the URL. */
 export function searchField(label) {
   return html`<label class="search push"><span class="visually-hidden">${label}</span><input id="search" type="search" autocomplete="off"
@@ -30,6 +33,7 @@ export function matchesSearch(search, textsOf) {
   return (item) => words.every((term) => {
     const labels = { __proto__: null, cluster: item.cluster, node: item.node, ...item.labels };
     if (term.name && labels[term.name] != null) return fitsTerm(term, labels[term.name]);
+    if (term.value === '') return true;
     return [...textsOf(item), ...Object.values(item.labels ?? {})].filter(Boolean).join('\n').toLowerCase().includes(term.text.toLowerCase());
   });
 }

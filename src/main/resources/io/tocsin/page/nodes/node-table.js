@@ -6,7 +6,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { SEVERITIES } from '../alert-list/alert-filter.js';
 import { formatCount, formatDuration, pluralize } from '../format.js';
 import { iconLabel } from '../icons.js';
-import { labelChips, matchesSearch, moreButton, shownRows } from './inventory.js';
+import { byName, labelChips, matchesSearch, moreButton, shownRows } from './inventory.js';
 import { live } from '../live-state.js';
 import { timeText } from '../planned-time.js';
 import { foldProblems } from '../alert-list/problems.js';
@@ -23,7 +23,6 @@ const OWN_CLUSTER = 'tocsin';
 /** What they are called, as their names are only addresses. */
 export const TOCSIN_ITSELF = 'Tocsin itself';
 const NO_ALERTS = { count: 0, severity: SEVERITIES.length };
-const names = new Intl.Collator('en', { numeric: true });
 
 const byUsage = (resource) => (a, b) => (b.usage?.[`${resource}_percent`] ?? -1) - (a.usage?.[`${resource}_percent`] ?? -1);
 const ORDERS = {
@@ -90,11 +89,15 @@ export function silencedFlag({ silenced_until: until }) {
   return until ? html`<span class="flag" title="Until ${timeText(until)}">silenced</span>` : nothing;
 }
 
+/** The CSS class that marks a share: "full", "high" or none. */
+export function usageLevel(percent) {
+  return percent >= FULL_PERCENT ? 'full' : percent >= HIGH_PERCENT ? 'high' : '';
+}
+
 /** A share as a number and a bar; a dash if there is no current reading. */
 export function usageBar(percent, name = null) {
   if (percent == null) return html`<span class="muted">–</span>`;
-  const level = percent >= FULL_PERCENT ? 'full' : percent >= HIGH_PERCENT ? 'high' : '';
-  return html`<span class="usage ${level}"><b>${Math.floor(percent)} %</b><svg viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
+  return html`<span class="usage ${usageLevel(percent)}"><b>${Math.floor(percent)} %</b><svg viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
     <rect width=${Math.max(0, Math.min(100, percent))} height="6"/></svg>${name ? html`<span class="small" title=${name}>${name}</span>` : nothing}</span>`;
 }
 
@@ -121,7 +124,7 @@ function rowsOf(nodes, cluster, search, sort) {
     const several = new Set(nodes.filter((node) => !isTocsin(node)).map((node) => node.cluster)).size > 1;
     const rows = nodes.map((node) => rowOf({ cluster, ...node }, several))
       .filter(matchesSearch(search, (node) => [node.node, isTocsin(node) ? TOCSIN_ITSELF : node.cluster, stateOf(node).text, node.silenced_until ? 'silenced' : '']))
-      .sort((a, b) => ORDERS[sort](a, b) || names.compare(a.node, b.node));
+      .sort((a, b) => ORDERS[sort](a, b) || byName(a.node, b.node));
     computed = { nodes, key, rows };
   }
   return computed.rows;

@@ -89,6 +89,14 @@ export function historyLine(history) {
 }
 
 /**
+ * The strip of the latest results alone, with the text of the selected one.
+ * @param {History} history
+ */
+export function recentStrip(history) {
+  return html`${strip(history.name, cellsOf(history, 'recent').cells)}${selection(history.name)}`;
+}
+
+/**
  * The long form.
  * @param {History} history with its hours
  * @param {unknown} state the present one of the probe, as the table has it

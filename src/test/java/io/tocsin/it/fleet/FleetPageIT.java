@@ -30,4 +30,8 @@ class FleetPageIT extends FleetCases {
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)
     class Planning extends FleetPlanningCases {}
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Overview extends FleetOverviewCases {}
 }

@@ -28,6 +28,7 @@ final class FleetServer implements AutoCloseable {
     private final Clock clock;
     private final List<Closeable> blackHole = new ArrayList<>();
     private HttpServer exporter;
+    private String programs = "";
     private double cpuPercent;
     private double memoryPercent;
     private double varPercent;
@@ -94,6 +95,11 @@ final class FleetServer implements AutoCloseable {
     /** Fills {@code /var}. The other disk, {@code /}, is always at 17 %. */
     synchronized void disk(double percent) {
         varPercent = percent;
+    }
+
+    /** Adds a metric of another exporter to its page, such as {@code pg_up 1}. */
+    synchronized void reports(String metric) {
+        programs += metric + "\n";
     }
 
     boolean answers() {
@@ -163,7 +169,8 @@ final class FleetServer implements AutoCloseable {
                         32 * GIB * (1 - memoryPercent / 100),
                         name)
                 + filesystem("/dev/sda1", "/", 40, 17)
-                + filesystem("/dev/sdb1", "/var", 500, varPercent);
+                + filesystem("/dev/sdb1", "/var", 500, varPercent)
+                + programs;
     }
 
     private static String filesystem(String device, String mount, double gib, double percent) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -31,11 +32,16 @@ class PagePicturesIT {
 
     private static final Browser.Look WIDE = Browser.Look.WIDE;
     private static final Browser.Look ALL_ROWS = new Browser.Look(WIDE.width(), 876, true);
+    private static final Browser.Look QUIET = new Browser.Look(WIDE.width(), 1030, false);
+    private static final Map<String, String> PROGRAMS =
+            Map.of("db-", "pg_up 1", "web-", "nginx_up 1", "cache-", "redis_up 1", "queue-", "rabbitmq_build_info 1");
     private static final Consumer<Page> AS_IT_OPENS = page -> {};
 
     @Test
     void takePictures(@TempDir Path home) throws Exception {
         try (Fleet fleet = Fleet.start(home)) {
+            playAQuietHour(fleet);
+            take(fleet, "now", QUIET, "all-well", AS_IT_OPENS);
             playAnAfternoon(fleet);
             String disk =
                     fleet.alerts("state=firing&alert_type=disk_usage").get(0).getString("id");
@@ -57,6 +63,24 @@ class PagePicturesIT {
                     page -> page.locator("[data-act=open-swap]").click());
             playTheWeekend(fleet, disk);
             take(fleet, "history", WIDE, "history", AS_IT_OPENS);
+        }
+    }
+
+    /** A warning comes and goes, the shop is deployed, and a disk grows slowly. */
+    private static void playAQuietHour(Fleet fleet) {
+        PROGRAMS.forEach((prefix, metric) -> fleet.servers().stream()
+                .filter(server -> server.name().startsWith(prefix))
+                .forEach(server -> server.reports(metric)));
+        FleetServer web = fleet.server("web-4");
+        fleet.prometheus.fireHttpErrors(web);
+        for (int minute = 0; minute < 30; minute++) {
+            if (minute == 4) {
+                fleet.prometheus.resolve("HighErrorRate", web);
+            } else if (minute == 18) {
+                fleet.run("change", web.name(), "-m", "deployed shop 1.4");
+            }
+            fleet.server("db-replica-02").disk(78 + minute * 0.01);
+            fleet.pass(Duration.ofMinutes(1));
         }
     }
 

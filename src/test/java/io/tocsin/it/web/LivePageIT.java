@@ -30,4 +30,8 @@ class LivePageIT {
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)
     class Teams extends PageTeamCases {}
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Overview extends OverviewCases {}
 }

@@ -377,8 +377,9 @@ class PageStreamCases {
                 Browser.Tab tab = Browser.open(tocsin.url())) {
             Page page = tab.page();
             assertThat(page).hasTitle("No open alerts · Tocsin");
-            // this needs the last response of the real server, which would set the clock back
-            assertThat(page.locator(".first-steps")).isVisible();
+            // this needs the last responses of the real server, which would set the clock back
+            assertThat(page.locator(".latest")).containsText("none is known");
+            assertThat(page.locator("main")).not().containsText("Loading");
             page.evaluate("""
                     () => {
                       const headers = {Date: 'Fri, 01 Jan 2100 12:00:00 GMT'};
@@ -423,8 +424,11 @@ class PageStreamCases {
             tocsin.accounts();
             try (Browser.Tab tab = Browser.open(tocsin.url(), Browser.Look.WIDE, null)) {
                 Page page = tab.page();
-                // no other request may meet the end of the session first
-                page.route(Pattern.compile("/api/v1/series"), Route::abort);
+                // no other request may meet the end of the session first, such as those of charts and of the overview
+                page.route(
+                        Pattern.compile(
+                                "/api/v1/(series|nodes|check|targets|receivers|routes|problems|alerts\\?severity)"),
+                        Route::abort);
                 logIn(page, "ann");
                 Locator memory = page.locator("virtual-list .item[data-key='a1f09c3b77d2-3']");
                 tocsin.accounts();

@@ -63,6 +63,9 @@ async (assets) => {
   const redis = (fields) => alert('redis', { message: 'Redis is down, or refuses its exporter', ...fields });
   check('a row names the sites first', guess(alert('disk'), redis(ledBy('disk')), ...['s1', 's2', 's3'].map((node) => site(node, ledBy('disk')))),
     'Probably because of it: s1 fails, s2 fails, s3 fails, and 1 more');
+  check('a row names the sites among its consequences, but none that restates it',
+    guess(redis(), site('shop', causedBy('redis')), site('n1', { suppression: { ...causedBy('redis').suppression, restates_cause: true } }), alert('lag', causedBy('redis'))),
+    'Because of it: shop fails');
   check('a site that leads its cause names it once',
     guess(site('shop', { incident: { likely_cause: { id: 'redis', text: 'Redis is down on n1' } } }), redis(ledBy('shop')), site('wiki', ledBy('shop'))),
     'Probably because Redis is down on n1. With it: wiki fails');

@@ -1,0 +1,96 @@
+/**
+ * The sites of the overview, each with the strip of its latest results, and its jobs and queries.
+ * @module
+ */
+import { html, nothing } from '../lib/lit-html.js';
+import { pluralize } from '../format.js';
+import { notice } from '../nodes/inventory.js';
+import { loadHistory, passShare, recentStrip, took } from '../nodes/probe-history.js';
+import { linkTo } from '../router.js';
+import { serverNow } from '../server-clock.js';
+import { ago, itemClasses, panel, roughly, stateIcon, tally, viewLink } from './overview-parts.js';
+import { inPlace, steady } from './steady.js';
+import { hasProblem } from './watched.js';
+
+/**
+ * @typedef {import('./watched.js').Item} Item
+ * @typedef {import('../nodes/probe-history.js').History} History
+ */
+
+const MOST_SITES = 24;
+const MOST_LINES = 15;
+
+/**
+ * The panel of sites; nothing without any.
+ * @param {Item[]} sites the worst first
+ */
+export function siteCards(sites) {
+  const shown = inPlace('sites', sites.slice(0, MOST_SITES), sites);
+  if (!shown.length) return nothing;
+  const history = loadHistory(shown.map(({ checks }) => checks[0]), false);
+  return panel('sites', 'Sites', heading(sites, 'up', 'probe'), html`
+    ${history.error ? notice(`The history of probes is missing: ${history.error.message}.`) : nothing}
+    <ul class="site-cards">${shown.map((site) => siteCard(site, history.of(site.checks[0])))}</ul>${leftOut(sites, shown, 'probe')}`);
+}
+
+/**
+ * The panel of jobs or of queries; nothing without any.
+ * @param {string} title
+ * @param {'job' | 'query'} kind
+ * @param {Item[]} items the worst first
+ */
+export function checkList(title, kind, items) {
+  const shown = inPlace(kind, items.slice(0, MOST_LINES), items);
+  if (!shown.length) return nothing;
+  return panel(title.toLowerCase(), title, heading(items, kind === 'job' ? 'on time' : 'working', kind),
+    html`<ul class="tiles">${shown.map((item) => checkTile(item, kind))}</ul>${leftOut(items, shown, kind)}`);
+}
+
+/**
+ * @param {Item[]} items
+ * @param {string} well
+ * @param {string} kind
+ */
+function heading(items, well, kind) {
+  return html`<span class="small">${tally(items, well)}</span>${viewLink('checks', 'Checks', { kind })}`;
+}
+
+/**
+ * @param {Item[]} items
+ * @param {Item[]} shown
+ * @param {string} kind
+ */
+function leftOut(items, shown, kind) {
+  const more = steady(`more of ${kind}`, items.length - shown.length);
+  return more > 0 ? html`<p class="small left-out">${viewLink('checks', pluralize(more, 'more check'), { kind })}</p>` : nothing;
+}
+
+/**
+ * @param {Item} site
+ * @param {History | undefined} history
+ */
+function siteCard(site, history) {
+  const [{ target, ms }] = site.checks;
+  const { cluster, node, name, state } = site;
+  return html`<li class="tile ${itemClasses(site)}">
+    <a class="tile-name" data-item=${site.key} title=${[name, target].filter(Boolean).join('\n')} href=${linkTo('node', node, { cluster, probe: name })}>
+      ${stateIcon(site)}<b><bdi>${name}</bdi></b>${history ? html`<span class="share">${passShare(history.day)}<span class="small"> in 24 h</span></span>` : nothing}</a>
+    <div class="site-strip">${history ? recentStrip(history) : nothing}</div>
+    <span class="tile-facts">${hasProblem(site) ? html`<bdi class="tile-text" title=${state.text}>${state.text}</bdi>`
+    : html`<bdi class="tile-text">${target?.replace(/^https:\/\/|\/$/g, '')}</bdi>${ms == null ? nothing : html`<span>${took(ms)}</span>`}`}</span></li>`;
+}
+
+/**
+ * @param {Item} item
+ * @param {string} kind
+ */
+function checkTile(item, kind) {
+  const [{ at, due, state, target }] = item.checks;
+  const left = due ? Date.parse(due) - serverNow() : 0;
+  const last = state === 'running' ? 'running' : at ? `ran ${ago(at)}` : 'has not run yet';
+  const text = hasProblem(item) ? item.state.text : `${last}${left > 0 ? `, due in ${roughly(left)}` : ''}`;
+  return html`<li><a class="tile ${itemClasses(item)}" data-item=${item.key} title=${[item.name, target, text].filter(Boolean).join('\n')}
+      href=${linkTo('checks', '', { kind, q: item.name })}>
+    <span class="tile-name">${stateIcon(item)}<b><bdi>${item.name}</bdi></b></span>
+    <span class="tile-facts"><bdi class="tile-text">${text}</bdi></span></a></li>`;
+}
