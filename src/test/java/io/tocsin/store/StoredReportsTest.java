@@ -253,7 +253,8 @@ class StoredReportsTest {
                         + " suppressed_by, " + same
                         + ") SELECT 'a-' || i, 'type_' || (i % 40), 'n' || (i % 2000), 'n' || (i % 2000),"
                         + " began_at" + later + ", fired_at" + later + ", resolved_at" + later
-                        + ", CASE WHEN i % 5 = 2 THEN 'consequence' END, 'a-' || (i - 1), " + same + " FROM alert, n",
+                        + ", CASE WHEN i % 5 = 2 THEN 'consequence' END, CASE WHEN i % 5 = 2 THEN 'a-' || (i - 1) END, "
+                        + same + " FROM alert, n",
                 "INSERT INTO message SELECT id || k, fired_at + k, 'r' || k, CASE WHEN k = 1 THEN 'ann' END,"
                         + " CASE WHEN k = 1 THEN 'page' ELSE 'alert' END, 'sent', id || '\n', 0"
                         + " FROM alert, (SELECT 1 AS k UNION SELECT 2 UNION SELECT 3) copies");

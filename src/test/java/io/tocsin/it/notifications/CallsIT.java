@@ -130,7 +130,10 @@ class CallsIT {
         assertThat(twilio.awaitCall(1).pickUp()).contains("20,000 critical alerts.");
         assertThat(twilio.awaitCall(1).press("1")).isEqualTo("Acknowledged: 20,000 alerts. Goodbye.");
         await().until(() -> ringing.status().equals("canceled"));
-        assertThat(tocsin.http().alerts("&state=firing")).isEmpty();
+        // a warning says that so many readings are not all stored
+        assertThat(tocsin.http().alerts("&state=firing"))
+                .extracting(alert -> alert.getString("alert_type"))
+                .isSubsetOf("reading_limit");
         await().until(() -> tocsin.http().get("/api/v1/receivers").json().getJsonArray("receivers").stream()
                 .allMatch(one -> ((JsonObject) one).getInteger("waiting") == 0));
         assertThat(twilio.calls()).hasSize(2);
