@@ -25,7 +25,7 @@ const PATH = '/api/v1/routes/test';
 const REFRESH_MS = 120_000;
 const RECEIVERS_MS = 30_000;
 /** Each set of labels costs Tocsin a simulation. */
-const MOST_QUESTIONS = 8;
+const MOST_QUESTIONS = 16;
 /** Rows may read these, but they differ from alert to alert, so they make no question. */
 const OF_THE_ALERT = ['node', 'type', 'subject'];
 /** A first message that comes later is worth a warning. A row's delay is usually shorter. */
