@@ -22,6 +22,9 @@ final class NodeUsage {
     /** A disk fills at the slope of its last minutes only if it has risen above the hour before by so many minutes of that slope. */
     private static final int SUSTAINED_MINUTES = 10;
 
+    /** As in the rule for disk_full: a disk that is half empty and grows fast is usually a copy under way. */
+    private static final double LEAST_PERCENT = 50;
+
     private final Map<ResourceType, ResourceUsage> highest = new EnumMap<>(ResourceType.class);
     private boolean any;
     private ResourceUsage filling;
@@ -46,7 +49,7 @@ final class NodeUsage {
     private void forecast(ResourceUsage disk, Trend trend) {
         double pace = Math.min(trend.slopePerMinute(), (trend.mean() - trend.baselineMean()) / SUSTAINED_MINUTES);
         double minutes = Rules.minutesUntil(100, disk.usagePercent(), pace);
-        if (minutes < minutesLeft) {
+        if (minutes < minutesLeft && disk.usagePercent() > LEAST_PERCENT) {
             filling = disk;
             minutesLeft = minutes;
         }

@@ -22,7 +22,7 @@ class FillingDiskTest {
     private LocalAppliance tocsin;
 
     @Test
-    void steadyGrowthIsForecastButNeitherAWriteThatHasEndedNorSlowGrowth(@TempDir Path home) {
+    void onlySteadyAndFastGrowthOfAFairlyFullDiskIsForecast(@TempDir Path home) {
         Path rules = EditedRules.only(home.resolve("rules"), "trend/disk_full", "routing/log")
                 .folder();
         try (LocalAppliance started =
@@ -32,6 +32,7 @@ class FillingDiskTest {
                 clock.advance(Duration.ofMinutes(1));
                 send("growing", "/", 90);
                 send("growing", "/var", 60 + minute * 0.05);
+                send("half-empty", "/var", 10 + minute * 0.5);
                 send("written-once", "/var", minute < 20 ? 40 : 70);
                 send("slow", "/var", 60 + minute * 0.005);
                 await().pollDelay(Duration.ZERO)
@@ -49,6 +50,7 @@ class FillingDiskTest {
                             Instant.parse(usage.getJsonObject("filling").getString("full_at"))))
                     .isBetween(Duration.ofMinutes(760), Duration.ofMinutes(761));
             assertThat(node("written-once").getJsonObject("usage").fieldNames()).doesNotContain("filling");
+            assertThat(node("half-empty").getJsonObject("usage").fieldNames()).doesNotContain("filling");
             assertThat(node("slow").getJsonObject("usage").fieldNames()).doesNotContain("filling");
         }
     }
