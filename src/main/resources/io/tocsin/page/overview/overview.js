@@ -109,13 +109,15 @@ function verdictOf(watched, reach) {
   const counts = [sites.length && pluralize(sites.length, 'site'), servers.length && pluralize(servers.length, 'server'),
     jobs.length && pluralize(jobs.length, 'job'), queries.length && pluralize(queries.length, 'query', 'queries')].filter((count) => count !== 0);
   const troubled = allItems(watched).filter(hasProblem).length;
+  const unknown = [...sites, ...servers].filter(({ state }) => state.word === 'unknown').length;
   const silenced = servers.filter((server) => server.silenced).length;
   const sentences = [
     counts.length ? `Tocsin watches ${new Intl.ListFormat('en-GB').format(counts)}.` : 'Tocsin watches no site, server or job.',
     troubled && `${formatCount(troubled)} of them ${troubled === 1 ? 'has' : 'have'} a problem, but no alert yet.`,
+    unknown && `The state of ${formatCount(unknown)} is not known yet.`,
     silenced && `${pluralize(silenced, 'server is', 'servers are')} silenced.`,
     reach.text,
   ];
   const warns = troubled || silenced > 0 && silenced === servers.length || reach.word === 'warning';
-  return { word: warns ? 'warning' : counts.length ? reach.word : 'unknown', text: sentences.filter(Boolean).join(' ') };
+  return { word: warns ? 'warning' : counts.length && !unknown ? reach.word : 'unknown', text: sentences.filter(Boolean).join(' ') };
 }
