@@ -193,9 +193,19 @@ class StoppedHistoriesTest {
         private void checkFact(String key, Sent last, String when) {
             Reading mine = stopped.monitor().session().lookup().reading(key);
             Reading other = running.monitor().session().lookup().reading(key);
-            if (last.outlasts(startedAt) && other != null || mine != null && mine.fresh()) {
+            if (last.outlasts(startedAt) && other != null && !isKeptOnlyWithoutAStop(last, other)
+                    || mine != null && mine.fresh()) {
                 assertThat(mine).as(when).isEqualTo(other);
             }
+        }
+
+        /** Past stale_after, only an alert keeps a reading, and one may have fired during the stop on readings that were fresh only then. */
+        private boolean isKeptOnlyWithoutAStop(Sent last, Reading reading) {
+            return !last.outlasts(second)
+                    && INPUTS.entrySet().stream()
+                            .filter(rule -> rule.getValue().contains(reading.metric()))
+                            .anyMatch(rule -> fires(alert(running, reading.node(), rule.getKey()))
+                                    && !fires(alert(stopped, reading.node(), rule.getKey())));
         }
 
         private void checkWindows(String when) {
