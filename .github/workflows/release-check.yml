@@ -22,7 +22,7 @@ jobs:
     container:
       image: debian:12
       options: --init --shm-size 1g
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - name: Install the JDK, Maven and git
         run: |
