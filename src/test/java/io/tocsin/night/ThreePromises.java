@@ -130,8 +130,7 @@ final class ThreePromises implements Invariant {
                                     alert.firedAt,
                                     Span.second(alert.at(at).ack().at()))
                             .stream()
-                            .flatMap(then -> manual.standing(alert, then).routes().stream())
-                            .noneMatch(route -> route.receivers().contains(name));
+                            .noneMatch(then -> isRoutedTo(name, alert, then));
         }
 
         /** What a slow receiver will get counts once it is planned. */
@@ -168,15 +167,21 @@ final class ThreePromises implements Invariant {
                     || shown.isInWave(message, alert)
                     || shown.isInReturn(message, alert, at)
                     || pager && manual.mayCause(about, alert)
-                    || pager && isNewToAnIncident(alert, at) && manual.mayShareAFault(about, alert);
+                    || pager && isNewToAnIncident(alert, message.receiver(), at) && manual.mayShareAFault(about, alert);
             return includes && !about.hasKeyOf(alert) && rings(message, alert, at);
         }
 
-        /** The five minutes count from when an alert has fired or risen, or its silence has ended. */
-        private boolean isNewToAnIncident(History alert, int at) {
+        /** The five minutes count from when an alert has fired or risen, its silence has ended, or hours have brought it to the receiver. */
+        private boolean isNewToAnIncident(History alert, String receiver, int at) {
             return at < Math.max(alert.firedAt, alert.severitySince(at)) + UNNAMED
                     || manual.moments(at - UNNAMED, at).stream()
-                            .anyMatch(then -> manual.standing(alert, then).silenced());
+                            .anyMatch(then -> manual.standing(alert, then).silenced()
+                                    || isRoutedTo(receiver, alert, at) && !isRoutedTo(receiver, alert, then));
+        }
+
+        private boolean isRoutedTo(String receiver, History alert, int at) {
+            return manual.standing(alert, at).routes().stream()
+                    .anyMatch(route -> route.receivers().contains(receiver));
         }
 
         /** Whether a message still asks for a response, or its repair may yet help another alert. An incident stays open meanwhile. */
