@@ -218,7 +218,7 @@ class BackupCommandsTest {
         Files.delete(home.resolve("exporters"));
         Result saved = run("backup", backup);
         assertThat(saved.code()).isZero();
-        assertThat(saved.err()).contains("config/exporters/node.yaml");
+        assertThat(saved.err()).containsPattern("config/exporters \\(\\d+ files\\)");
         assertThat(run("restore", backup)).returns(0, Result::code);
         assertThat(home.resolve("exporters/node.yaml")).hasSameTextualContentAs(Path.of("config/exporters/node.yaml"));
     }
