@@ -17,6 +17,7 @@ import { hasProblem } from './watched.js';
  * @typedef {import('../nodes/probe-history.js').History} History
  */
 
+const DAY_MS = 86_400_000;
 const MOST_SITES = 24;
 const MOST_LINES = 15;
 
@@ -74,10 +75,18 @@ function siteCard(site, history) {
   const { cluster, node, name, state } = site;
   return html`<li class="tile ${itemClasses(site)}">
     <a class="tile-name" data-item=${site.key} title=${[name, target].filter(Boolean).join('\n')} href=${linkTo('node', node, { cluster, probe: name })}>
-      ${stateIcon(site)}<b><bdi>${name}</bdi></b>${history ? html`<span class="share">${passShare(history.day)}<span class="small"> in 24 h</span></span>` : nothing}</a>
+      ${stateIcon(site)}<b><bdi>${name}</bdi></b>${history ? html`<span class="share">${passShare(history.day)}<span class="small"> in ${knownTime(history)}</span></span>` : nothing}</a>
     <div class="site-strip">${history ? recentStrip(history) : nothing}</div>
     <span class="tile-facts">${hasProblem(site) ? html`<bdi class="tile-text" title=${state.text}>${state.text}</bdi>`
     : html`<bdi class="tile-text">${target?.replace(/^https:\/\/|\/$/g, '')}</bdi>${ms == null ? nothing : html`<span>${took(ms)}</span>`}`}</span></li>`;
+}
+
+/**
+ * How much of the last day the share of passes is about. A restart is not worth naming.
+ * @param {History} history
+ */
+function knownTime({ day }) {
+  return day.unknown_seconds < 3600 ? '24 h' : roughly(DAY_MS - day.unknown_seconds * 1000);
 }
 
 /**

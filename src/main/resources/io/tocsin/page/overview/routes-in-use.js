@@ -12,7 +12,8 @@ import { allItems } from './watched.js';
  * @typedef {import('./watched.js').Watched} Watched
  * @typedef {{name: string, after: string}} Way
  * @typedef {{name: string, person: ?string, receivers: Way[], unreached: ?string}} Addressee
- * @typedef {{at: string, steps: {at: string, after: string, suppressed: ?string, to: Addressee[]}[], routed_by?: string[]}} RouteTest
+ * @typedef {{at: string, rule_hash: string, steps: {at: string, after: string, suppressed: ?string, to: Addressee[]}[], routed_by?: string[]}}
+ *   RouteTest
  * @typedef {{receiver: string, type: string, state: string, problem: ?string, last_answer: ?{at: string, outcome: string}}} Receiver
  * @typedef {{name: string, isPerson: boolean, ways: Way[], after: string, afterMs: number, unreached: ?string}} Recipient
  * @typedef {{first: Recipient[], next: Recipient[], suppressed: ?string}} Route Who gets the alert first, and who if nobody acknowledges it.
@@ -22,8 +23,9 @@ import { allItems } from './watched.js';
  */
 
 const PATH = '/api/v1/routes/test';
-const REFRESH_MS = 120_000;
-const RECEIVERS_MS = 30_000;
+const REFRESH_MS = 10_000;
+/** The routes of labels are tested less often, and also when anything else here has changed. */
+const LABELLED_MS = 120_000;
 /** Each set of labels costs Tocsin a simulation. */
 const MOST_QUESTIONS = 16;
 /** Rows may read these, but they differ from alert to alert, so they make no question. */
@@ -33,7 +35,7 @@ const LATE_MS = 15 * 60_000;
 
 /** @type {WeakMap<Watched, {names: string, sets: string[][]}>} The page renders every second. */
 const knownSets = new WeakMap();
-/** Who was on call when the routes were tested. */
+/** What was in force when the routes were tested. */
 let testedFor = '';
 
 /**
@@ -42,11 +44,12 @@ let testedFor = '';
  * @returns {Routes} without the answers that could not be updated
  */
 export function loadRoutes(watched) {
-  retestAtHandOver();
-  const status = cachedGet('/api/v1/receivers', RECEIVERS_MS);
+  const status = cachedGet('/api/v1/receivers', REFRESH_MS);
   /** @type {Map<string, Receiver>} */
   const receivers = new Map(status.data?.receivers.map((/** @type {Receiver} */ one) => [one.receiver, one]));
-  const routedBy = test([]).data?.routed_by ?? [];
+  const plain = test([]).data;
+  if (plain && status.data) retestIfChanged(plain, [...receivers.keys()]);
+  const routedBy = plain?.routed_by ?? [];
   const inUse = labelSets(watched, routedBy.filter((name) => !OF_THE_ALERT.includes(name)));
   const labelled = inUse.filter((words) => words.length);
   const answers = [...labelled.slice(0, MOST_QUESTIONS), []].map((words) => ({ words, ...test(words) }));
@@ -88,11 +91,16 @@ export function faultOf({ first, next, suppressed }) {
   return reached.afterMs > LATE_MS ? `would reach nobody for ${reached.after}` : '';
 }
 
-function retestAtHandOver() {
-  const rotas = onCall().data?.rotas;
-  const duty = rotas ? JSON.stringify(rotas.map((/** @type {{now: {person: ?string}}} */ { now }) => now.person)) : testedFor;
-  if (testedFor && duty !== testedFor) invalidate(PATH);
-  testedFor = duty;
+/**
+ * Has all routes tested again after a hand-over, a reload, or the start or end of a broad silence.
+ * @param {RouteTest} plain the route of an alert without labels
+ * @param {string[]} receivers
+ */
+function retestIfChanged(plain, receivers) {
+  const duty = onCall().data?.rotas.map((/** @type {{now: {person: ?string}}} */ { now }) => now.person) ?? [];
+  const inForce = JSON.stringify([duty, receivers, plain.rule_hash, plain.steps[0]?.suppressed]);
+  if (testedFor && inForce !== testedFor) invalidate(PATH);
+  testedFor = inForce;
 }
 
 /**
@@ -100,7 +108,8 @@ function retestAtHandOver() {
  * @returns {{data: ?RouteTest, error: ?Error}}
  */
 function test(words) {
-  return cachedGet(`${PATH}?${new URLSearchParams([...words, 'severity=critical'].map((word) => ['label', word]))}`, REFRESH_MS);
+  return cachedGet(`${PATH}?${new URLSearchParams([...words, 'severity=critical'].map((word) => ['label', word]))}`,
+    words.length ? LABELLED_MS : REFRESH_MS);
 }
 
 /**

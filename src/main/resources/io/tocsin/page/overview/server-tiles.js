@@ -110,7 +110,9 @@ function groupsBy(all, label) {
  * @param {Item[]} servers
  */
 export function fullestOf(servers) {
-  return servers.reduce((/** @type {?Item} */ most, server) => ((server.usage.disk_percent ?? -1) > (most?.usage.disk_percent ?? -1) ? server : most), null);
+  // in whole per cent, so that two equal disks do not take turns
+  const percent = (/** @type {?Item} */ server) => Math.floor(server?.usage.disk_percent ?? -1);
+  return servers.reduce((/** @type {?Item} */ most, server) => (percent(server) > percent(most) ? server : most), null);
 }
 
 /**

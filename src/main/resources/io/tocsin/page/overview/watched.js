@@ -247,7 +247,8 @@ function stateOfCheck({ health, state, problem, target }) {
  */
 function whatIsWrong(alert) {
   const { text } = rowText(alert);
-  return alert.node && text.startsWith(alert.node) ? text.slice(alert.node.length).replace(/^:? /, '') : text;
+  const name = [`${alert.node}: `, `${alert.node} `].find((start) => text.startsWith(start));
+  return text.slice(name?.length ?? 0);
 }
 
 /**

@@ -6,6 +6,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { onCall } from '../alert-list/my-alerts.js';
 import { capitalize, inLocalTime, pluralize } from '../format.js';
 import { icon } from '../icons.js';
+import { connectionStatus } from '../layout.js';
 import { linkTo } from '../router.js';
 import { ago, panel } from './overview-parts.js';
 import { faultOf } from './routes-in-use.js';
@@ -25,6 +26,8 @@ import { faultOf } from './routes-in-use.js';
  * @param {boolean} current whether the page is up to date
  */
 export function wokenPanel({ tested, receivers, loading, error, skipped, unasked }, filtered, current) {
+  const frame = (/** @type {unknown} */ content) => panel('woken', 'Who would be woken', html`<a class="to-view" href="#/routes">Routes</a>`, content);
+  if (!connectionStatus().ok) return frame(html`<p>This is unknown without a connection. If Tocsin is down, it wakes nobody.</p>`);
   const entries = merged(tested.filter(({ inUse }) => inUse || !filtered));
   /** @type {Map<string, Person>} */
   const people = new Map(onCall().data?.people.map((/** @type {Person} */ one) => [one.name, one]));
@@ -39,7 +42,7 @@ export function wokenPanel({ tested, receivers, loading, error, skipped, unasked
     skipped && `${pluralize(skipped, 'other combination of labels was', 'other combinations of labels were')} not tested.`,
     unasked.length && `Some rows route by ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(unasked)}, and may send an alert elsewhere.`,
   ];
-  return panel('woken', 'Who would be woken', html`<a class="to-view" href="#/routes">Test</a>`, html`
+  return frame(html`
     ${entries.map(({ sets, route }) => html`<div class="woken-route">${routeTitle(sets, entries.length > 1)}
       ${routeLines(route, statusOf)}</div>`)}
     ${remarks.filter(Boolean).map((remark) => html`<p class="small">${remark}</p>`)}`);
@@ -77,7 +80,9 @@ function routeTitle(sets, several) {
  * @param {(recipient: Recipient) => Status} statusOf
  */
 function routeLines(route, statusOf) {
-  const { first, next, suppressed } = route;
+  const { suppressed } = route;
+  // who is notified when a silence has ended is not woken now
+  const [first, next] = suppressed ? [[], []] : [route.first, route.next];
   const warning = suppressed ? `Nobody. It is ${inLocalTime(suppressed)}.` : faultOf(route) && `Nobody. It ${faultOf(route)}.`;
   const people = first.filter(({ isPerson }) => isPerson);
   const aside = first.filter((one) => people.length && !one.isPerson && statusOf(one).word !== 'unhealthy');
@@ -112,5 +117,5 @@ function lastReached(receivers, person) {
   if (person?.reached_at) return { word: 'healthy', text: `Last reached ${ago(person.reached_at)}` };
   const sent = receivers.flatMap(({ last_answer: last }) => (last?.outcome === 'sent' ? [last.at] : [])).sort((a, b) => Date.parse(a) - Date.parse(b)).at(-1);
   if (person) return { word: 'unknown', text: sent ? `Last sent ${ago(sent)}, never confirmed` : 'Has confirmed no page yet' };
-  return sent ? { word: 'healthy', text: `Last delivered ${ago(sent)}` } : { word: 'unknown', text: 'Nothing sent since Tocsin started' };
+  return sent ? { word: 'healthy', text: `Last delivered ${ago(sent)}` } : { word: 'unknown', text: 'No alert sent since Tocsin started' };
 }

@@ -99,7 +99,7 @@ class OverviewCases {
         try (Browser.Tab tab = Browser.open(tocsin.url())) {
             Page page = tab.page();
             assertThat(page.locator(".all-clear")).containsText("Tocsin watches 30 servers.");
-            assertThat(page.locator(".woken")).containsText(Pattern.compile("slack\\s+Nothing sent"));
+            assertThat(page.locator(".woken")).containsText(Pattern.compile("slack\\s+No alert sent"));
             assertThat(checkMarks(page)).hasCount(31);
             assertThat(tiles(page).nth(9)).containsText(Pattern.compile("Healthy: web-10\\s+40 %"));
             for (Browser.Look look : List.of(Browser.Look.PHONE, Browser.Look.WIDE)) {
@@ -119,6 +119,7 @@ class OverviewCases {
             tocsin.stop();
             assertThat(page.locator(".empty")).containsText("Open alerts are unknown");
             assertThat(page.locator(".all-clear")).hasCount(0);
+            assertThat(page.locator(".woken")).containsText("If Tocsin is down, it wakes nobody.");
             assertThat(page.locator(".servers")).containsText("30 unknown");
             assertThat(checkMarks(page)).hasCount(0);
         }
@@ -233,10 +234,13 @@ class OverviewCases {
             assertThat(mark).containsClass("tone-neutral");
             page.unrouteAll();
 
+            Browser.skip(page, 11);
+            assertThat(mark).containsClass("tone-ok");
             String silence = silence("severity=critical");
-            page.reload();
+            page.waitForResponse("**/api/v1/routes/test?*", () -> Browser.skip(page, 11));
             assertThat(page.locator(".all-clear")).containsText("A critical alert would be silenced.");
             assertThat(page.locator(".woken")).containsText("Nobody. It is silenced by ann");
+            assertThat(page.locator(".woken")).not().containsText("slack");
             page.locator("#search").fill("web-1");
             assertThat(tiles(page)).hasCount(1);
             assertThat(mark).containsClass("tone-warn");
