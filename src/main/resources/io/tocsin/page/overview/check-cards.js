@@ -17,7 +17,7 @@ import { hasProblem } from './watched.js';
  * @typedef {import('../nodes/probe-history.js').History} History
  */
 
-const DAY_MS = 86_400_000;
+const HOUR_MS = 3_600_000;
 const MOST_SITES = 24;
 const MOST_LINES = 15;
 
@@ -86,7 +86,9 @@ function siteCard(site, history) {
  * @param {History} history
  */
 function knownTime({ day }) {
-  return day.unknown_seconds < 3600 ? '24 h' : roughly(DAY_MS - day.unknown_seconds * 1000);
+  // the sums are of the present hour and the 23 before it
+  const known = 23 * HOUR_MS + serverNow() % HOUR_MS - day.unknown_seconds * 1000;
+  return known > 22 * HOUR_MS ? '24 h' : roughly(known);
 }
 
 /**

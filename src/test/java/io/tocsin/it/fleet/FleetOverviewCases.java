@@ -29,7 +29,7 @@ class FleetOverviewCases extends FleetCases {
             assertThat(page.locator(".tile[title^='db-replica-02.']")).containsText(words("/var 78 %"));
             assertThat(page.locator(".tile[title^='db-primary-02.']")).containsText("pgbouncer");
             assertThat(page.locator(".sites .tile-name"))
-                    .containsText(new Pattern[] {words("blog100 %"), words("shop100 %")});
+                    .containsText(new Pattern[] {words("blog100 % in \\d min"), words("shop100 % in \\d min")});
             assertThat(page.locator(".sites .probe-strip")).hasCount(2);
             assertThat(page.locator(".jobs .tile-name b")).hasText(new String[] {"backup-db", "sitemap"});
             assertThat(page.locator(".coming")).containsText(words("Certificateshop expires in \\d+ days"));
