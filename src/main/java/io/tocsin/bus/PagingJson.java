@@ -1,6 +1,8 @@
 package io.tocsin.bus;
 
+import io.tocsin.model.LastWord;
 import io.tocsin.model.Paging;
+import io.tocsin.model.Severity;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -14,11 +16,29 @@ import java.util.TreeSet;
 
 /** The stored form of {@link Paging}, within that of an alert's tracking. Earlier releases ignore it. */
 final class PagingJson {
+    private static final String LAST_WORDS = "last_words";
+    private static final Choices<LastWord.Kind> KIND = Choices.of(LastWord.Kind.values());
+    private static final Choices<Severity> SEVERITY = Choices.of(Severity.values());
+
     private PagingJson() {}
 
     /** Adds it to the stored form of the tracking, unless there is nothing to say. */
     static void write(Paging paging, JsonObject tracking) {
-        if (paging.equals(Paging.NONE)) {
+        if (!paging.lastWords().isEmpty()) {
+            JsonArray words = new JsonArray();
+            new TreeMap<>(paging.lastWords())
+                    .forEach((receiver, word) -> words.add(JsonObject.of(
+                            "to",
+                            receiver,
+                            "kind",
+                            word.kind().wire(),
+                            "severity",
+                            word.severity().wire())));
+            tracking.put(LAST_WORDS, words);
+        }
+        // 0.3.0 reads only this part of the last words, and drops the rest when it stores the alert
+        Set<String> relieved = paging.relieved();
+        if (!paging.hasPeople() && relieved.isEmpty()) {
             return;
         }
         JsonArray people = new JsonArray();
@@ -32,7 +52,7 @@ final class PagingJson {
                 "paging",
                 JsonObject.of("people", people, "waiting", json(paging.waiting()), "reported", reported)
                         .put("passed_over", List.copyOf(new TreeSet<>(paging.passedOver())))
-                        .put("relieved", List.copyOf(new TreeSet<>(paging.relieved()))));
+                        .put("relieved", List.copyOf(new TreeSet<>(relieved))));
     }
 
     static JsonArray json(Map<String, Paging.Wait> waits) {
@@ -53,6 +73,18 @@ final class PagingJson {
     }
 
     static Paging read(Fields tracking) {
+        Paging paging = withoutLastWords(tracking);
+        if (tracking.get(LAST_WORDS) == null) {
+            return paging;
+        }
+        Map<String, LastWord> words = new HashMap<>();
+        for (Fields one : tracking.objects(LAST_WORDS)) {
+            words.put(one.text("to"), new LastWord(one.choice("kind", KIND), one.choice("severity", SEVERITY)));
+        }
+        return paging.withLastWords(words);
+    }
+
+    private static Paging withoutLastWords(Fields tracking) {
         if (tracking.get("paging") == null) {
             return Paging.NONE;
         }

@@ -64,6 +64,11 @@ public record Life(Alert alert, Tracking tracking, List<Because> because) {
         return other.equals(tracking.group()) ? this : new Life(alert, tracking.with(other), because);
     }
 
+    /** The same with other last words, or other people whom it counts on. */
+    public Life with(Paging other) {
+        return other.equals(tracking.paging()) ? this : new Life(alert, tracking.with(other), because);
+    }
+
     /** The same with another likely cause or leader. */
     public Life with(GroupLink other) {
         return other.equals(link()) ? this : with(other.on(alert));

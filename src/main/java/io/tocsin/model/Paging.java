@@ -5,32 +5,66 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * Which people an alert counts on, so that others can take their place when they cannot be reached or go off duty.
+ * What its receivers have last been told of an alert, and which people it counts on, so that others can take their place when they cannot be reached or go off duty.
  *
  * @param people by the name of a rota or person, who was last notified for that name
  * @param waiting by receiver, the notifications of people that were planned for later
  * @param reported which shared receivers have been told that a person cannot be reached
  * @param passedOver the people for whom others have stood in, as they could not be reached
- * @param relieved the receivers whose last message said that the alert is silenced, or acknowledged for their team, while it fires;
- *     for an alert with affected teams or rows, also that it is acknowledged as a whole
+ * @param lastWords by receiver; read them with {@link LastWord#of}
  */
 public record Paging(
         Map<String, String> people,
         Map<String, Wait> waiting,
         Set<Report> reported,
         Set<String> passedOver,
-        Set<String> relieved) {
-    /** Of an alert that has gone to no person on call. */
-    public static final Paging NONE = new Paging(Map.of(), Map.of(), Set.of(), Set.of(), Set.of());
+        Map<String, LastWord> lastWords) {
+    /** Of an alert that has gone to nobody. */
+    public static final Paging NONE = new Paging(Map.of(), Map.of(), Set.of(), Set.of(), Map.of());
 
     public Paging {
         people = Map.copyOf(people);
         waiting = Map.copyOf(waiting);
         reported = Set.copyOf(reported);
         passedOver = Set.copyOf(passedOver);
-        relieved = Set.copyOf(relieved);
+        lastWords = Map.copyOf(lastWords);
+    }
+
+    /** One that knows the last words only of the {@link #relieved} receivers. */
+    public Paging(
+            Map<String, String> people,
+            Map<String, Wait> waiting,
+            Set<Report> reported,
+            Set<String> passedOver,
+            Set<String> relieved) {
+        this(
+                people,
+                waiting,
+                reported,
+                passedOver,
+                relieved.stream()
+                        .collect(Collectors.toMap(
+                                one -> one, any -> new LastWord(LastWord.Kind.TAKEN, Severity.CRITICAL))));
+    }
+
+    /** The receivers whose last message has said that the alert is acknowledged or silenced. */
+    public Set<String> relieved() {
+        return lastWords.keySet().stream()
+                .filter(one -> lastWords.get(one).isTaken())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Whether the alert has gone to a person on call, or has tried to. */
+    public boolean hasPeople() {
+        return !(people.isEmpty() && waiting.isEmpty() && reported.isEmpty() && passedOver.isEmpty());
+    }
+
+    /** The same with other {@link #lastWords}. */
+    public Paging withLastWords(Map<String, LastWord> others) {
+        return new Paging(people, waiting, reported, passedOver, others);
     }
 
     /**
@@ -51,13 +85,13 @@ public record Paging(
     public Paging alsoWaiting(Map<String, Wait> others) {
         Map<String, Wait> all = new HashMap<>(waiting);
         all.putAll(others);
-        return new Paging(people, all, reported, passedOver, relieved);
+        return new Paging(people, all, reported, passedOver, lastWords);
     }
 
     /** The same after the clock has jumped by some time. */
     public Paging moved(Duration by) {
         Map<String, Wait> moved = new HashMap<>(waiting);
         moved.replaceAll((receiver, wait) -> wait.moved(by));
-        return new Paging(people, moved, reported, passedOver, relieved);
+        return new Paging(people, moved, reported, passedOver, lastWords);
     }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
  * @param reminders by receiver, when it is notified again unless the alert is acknowledged by then
  * @param schedule how far the escalation of its own route has got
  * @param affected the teams that are or were notified of it because it is the cause of their alerts
- * @param paging the people on call whom it counts on
+ * @param paging what its receivers have last been told, and the people on call whom it counts on
  * @param episode how it belongs to a critical problem that comes and goes; null if it does not
  * @param responses what the acknowledgements and silences of an alert about several nodes were given for; empty for any other alert
  * @param group its part in a group of alerts that probably have the same fault

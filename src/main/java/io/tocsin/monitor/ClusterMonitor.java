@@ -118,7 +118,8 @@ public final class ClusterMonitor implements AutoCloseable {
             Predicate<Life> rulesChanged,
             ResumePoint resumed,
             Instant now) {
-        ClusterSnapshot restored = MovedInstants.notInFuture(MonitorRestore.inPresentForm(stored), now);
+        ClusterSnapshot restored =
+                MovedInstants.notInFuture(MonitorRestore.inPresentForm(stored, settings.recipients()), now);
         this.settings = settings;
         this.recipients = settings.recipients();
         this.outputs = settings.outputs().withoutRemoved();

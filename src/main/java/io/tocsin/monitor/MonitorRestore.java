@@ -11,8 +11,10 @@ import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.evidence.AlertSenders;
 import io.tocsin.monitor.evidence.InternalFindings;
 import io.tocsin.monitor.likely.StoredGuesses;
+import io.tocsin.monitor.plan.LastWords;
 import io.tocsin.monitor.readings.ClockFindings;
 import io.tocsin.monitor.webhooks.WebhookKeys;
+import io.tocsin.oncall.Recipients;
 import io.tocsin.store.ClusterSnapshot;
 import java.time.Instant;
 import java.util.List;
@@ -119,8 +121,8 @@ final class MonitorRestore {
         parts.alerts.reassessMuted(now.plus(settings.session().defaultTtl()));
     }
 
-    /** Earlier versions stored a derived health among the reasons of an alert as if it were a reading, and let a guess suppress it. */
-    static ClusterSnapshot inPresentForm(ClusterSnapshot stored) {
+    /** Earlier versions stored a derived health among the reasons of an alert as if it were a reading, let a guess suppress it, and kept no last words. */
+    static ClusterSnapshot inPresentForm(ClusterSnapshot stored, Recipients recipients) {
         List<Life> open = stored.open().stream()
                 .map(life -> new Life(
                         life.alert(),
@@ -129,7 +131,9 @@ final class MonitorRestore {
                 .toList();
         return new ClusterSnapshot(
                         stored.epoch(),
-                        StoredGuesses.asGroups(open),
+                        StoredGuesses.asGroups(open).stream()
+                                .map(life -> LastWords.completed(life, recipients))
+                                .toList(),
                         stored.lives(),
                         stored.sources(),
                         stored.fired(),

@@ -274,6 +274,6 @@ class BothRoutesTest extends SchedulesFixture {
         assertThat(due(15)).containsExactly("300 ann/sms FIRED");
         fixture.restart(at(20), with(TABLE.replace("net,net", "net,duty")));
         put(20, "switch", "sw1", "net", CRITICAL);
-        assertThat(due(60)).containsExactlyInAnyOrder("20 ann/sms FIRED", "22 ann/call FIRED");
+        assertThat(due(60)).containsExactlyInAnyOrder("20 ann/sms FIRED", "22 ann/call ROUTED");
     }
 }

@@ -86,7 +86,7 @@ class SharedCausesTest extends SchedulesFixture {
     void thirdTeamIsPagedAndTheManagerOnlyIfItDoesNotRespond() {
         bothAcknowledge(16);
         put(60, "server", "web-1", "web", CRITICAL);
-        assertThat(sent(74)).containsExactly("60 web FIRED switch", "60 slack ACK_EXPIRED switch");
+        assertThat(sent(74)).containsExactly("60 slack ACK_EXPIRED switch", "60 web FIRED switch");
         assertThat(sent(75)).contains("75 manager ESCALATED switch");
         ack(76, "switch", "web", null, null);
         assertThat(sent(200)).allMatch(one -> one.contains("ACKNOWLEDGED"));

@@ -2,6 +2,7 @@ package io.tocsin.monitor.escalation;
 
 import io.tocsin.model.Life;
 import io.tocsin.model.Paging;
+import io.tocsin.monitor.plan.DuePages;
 import io.tocsin.monitor.plan.StandIns;
 import io.tocsin.oncall.Recipients;
 import java.time.Instant;
@@ -10,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** Knows which alerts have to be looked at for {@link StandIns}: those that have changed, and at a hand-over those that wait. */
+/** Knows which alerts have to be looked at for {@link StandIns} and {@link DuePages}: those that have changed, and at a hand-over those that wait. */
 public final class PagingReview {
     private final Supplier<Recipients> recipients;
     private Set<String> changed = new TreeSet<>();
@@ -29,7 +30,7 @@ public final class PagingReview {
 
     /** Notes that an alert, its routes or its people may have changed. */
     public void changed(Life life) {
-        if (life != null && StandIns.concern(life, recipients.get())) {
+        if (life != null && (StandIns.concern(life, recipients.get()) || DuePages.concern(life))) {
             changed.add(life.alert().id());
         }
     }

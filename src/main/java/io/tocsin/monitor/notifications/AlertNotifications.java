@@ -18,6 +18,8 @@ import io.tocsin.monitor.escalation.PagingReview;
 import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.monitor.likely.GroupAgenda;
 import io.tocsin.monitor.likely.GroupWording;
+import io.tocsin.monitor.plan.AlertChange;
+import io.tocsin.monitor.plan.DuePages;
 import io.tocsin.monitor.plan.IncidentTable;
 import io.tocsin.monitor.plan.Notices;
 import io.tocsin.monitor.plan.Rerouting;
@@ -61,6 +63,7 @@ public final class AlertNotifications implements AlertFollower {
     private final SharedIncidents sharedIncidents;
     private final NotificationPipeline pipeline;
     private final GroupAgenda groups;
+    private final AffectedTeams affected;
     private OutputSettings outputs;
     private Instant lastPlanned;
 
@@ -85,6 +88,7 @@ public final class AlertNotifications implements AlertFollower {
         this.reminders = new Reminders(delays::routes);
         this.paging = paging;
         this.groups = groups;
+        this.affected = affected;
         this.routing = routing;
         this.suppressions = suppressions;
         this.changes = changes;
@@ -132,6 +136,10 @@ public final class AlertNotifications implements AlertFollower {
                     lastPlanned,
                     now);
             paging.planned(alert.life, now);
+            if (!alert.life.tracking().affected().isEmpty() && DuePages.concern(alert.life)) {
+                // the message for a lesser team may have replaced a page that still waited
+                paging.changed(alert.life);
+            }
         }
         groups.endStep();
         lastPlanned = now;
@@ -174,7 +182,7 @@ public final class AlertNotifications implements AlertFollower {
     }
 
     /**
-     * Gives the alerts that need {@link StandIns} a revision for their notifications; returns whether there were any. Call it when
+     * Gives the alerts that need {@link StandIns} or have {@link DuePages} a revision for their notifications; returns whether there were any. Call it when
      * the rules have settled, and fire them afterwards.
      */
     public boolean standIn(Cause cause, Instant now) {
@@ -185,8 +193,7 @@ public final class AlertNotifications implements AlertFollower {
                 continue;
             }
             paging.planned(life, now);
-            String news =
-                    alerts.step().hasStandIns(id) ? null : standIns(life, now).news();
+            String news = alerts.step().hasStandIns(id) ? null : whyToNotify(life, now);
             if (news != null) {
                 Decision.Changed changed = (Decision.Changed)
                         alerts.decide(life, new Signal.Reroute(Text.cut(news, AlertRegistry.LONGEST_NEWS), cause), now);
@@ -198,8 +205,14 @@ public final class AlertNotifications implements AlertFollower {
         return any;
     }
 
-    private StandIns standIns(Life life, Instant now) {
-        return new StandIns(new Notices(life, routing.routes(life), recipients.get(), now), incidentReceivers);
+    private String whyToNotify(Life life, Instant now) {
+        AlertChange onlyARevision = new AlertChange(life, List.of(), List.of(), null, true);
+        Notices notices =
+                new Notices(life, onlyARevision, routing.routes(life), recipients.get(), pipeline.kinds(outputs), now);
+        String news = new StandIns(notices).news();
+        return news != null || alerts.step().hasRevision(life.alert().id())
+                ? news
+                : new DuePages(notices, affected::isLeftToTeams).news();
     }
 
     /** Sets which receivers keep incidents and update messages, for the groups of alerts too. */

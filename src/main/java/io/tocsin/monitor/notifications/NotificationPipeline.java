@@ -14,19 +14,16 @@ import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.monitor.likely.GroupAgenda;
 import io.tocsin.monitor.likely.GroupWording;
 import io.tocsin.monitor.plan.Addressing;
+import io.tocsin.monitor.plan.AlertChange;
 import io.tocsin.monitor.plan.FollowerNotices;
 import io.tocsin.monitor.plan.IncidentTable;
 import io.tocsin.monitor.plan.MessageGroups;
-import io.tocsin.monitor.plan.MissedAckEnds;
-import io.tocsin.monitor.plan.NewLabelNotices;
 import io.tocsin.monitor.plan.Notices;
 import io.tocsin.monitor.plan.NotificationPlanner;
 import io.tocsin.monitor.plan.PagingUpdate;
+import io.tocsin.monitor.plan.ReceiverKinds;
 import io.tocsin.monitor.plan.SharedIncidents;
-import io.tocsin.monitor.plan.SilenceNotices;
-import io.tocsin.monitor.plan.SilencedCauseNotices;
 import io.tocsin.monitor.plan.StandIns;
-import io.tocsin.monitor.plan.TeamNotifications;
 import io.tocsin.monitor.registry.StepBuilder;
 import io.tocsin.monitor.teams.AffectedTeams;
 import io.tocsin.oncall.Recipients;
@@ -35,7 +32,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -103,26 +99,17 @@ final class NotificationPipeline {
         // People: the receivers behind the own route and behind each affected team
         Set<String> routes = delays.routes(alert.life);
         String id = alert.life.alert().id();
-        Notices notices = new Notices(alert.life, routes, step.lastRoutes(id, routes), recipients, lastPlanned, now);
-
-        // News: who is to hear what
         Set<String> stepNames =
                 step.stepNames(alert.life, routes, session.concluded().labelSetRows(id));
-        new NotificationPlanner(notices, step.unplanned(transitions), stepNames)
-                .plan(delays.delayedNames(id), updatingReceivers, incidentReceivers);
-        Predicate<String> isPhone = one -> outputs.traitsOf(one).filter().goesToPhone();
-        if (!alert.life.tracking().affected().isEmpty()) {
-            new TeamNotifications(notices, incidentReceivers, isPhone).plan(transitions, step.teamChanges(id));
-        }
-        MissedAckEnds.plan(
-                notices,
-                step.hasOtherRows(id),
-                isPhone.or(recipients::isPersonal).or(incidentReceivers::contains));
-        NewLabelNotices.plan(notices, step.routesBeforeLabels(id), incidentReceivers);
-        SilencedCauseNotices.plan(notices, transitions, step.silencedTeams(id), incidentReceivers);
-        SilenceNotices.plan(notices, transitions, incidentReceivers);
+        AlertChange change = new AlertChange(
+                alert.life, step.unplanned(transitions), step.routeEvents(id), stepNames, !transitions.isEmpty());
+        Notices notices = new Notices(
+                alert.life, change, routes, step.lastRoutes(id, routes), recipients, kinds(outputs), lastPlanned, now);
+
+        // News: who is to hear what
+        new NotificationPlanner(notices, delays.delayedNames(id), affected::isLeftToTeams).plan();
         if (!transitions.isEmpty() && StandIns.concern(alert.life, recipients)) {
-            new StandIns(notices, incidentReceivers).plan();
+            new StandIns(notices).plan();
         }
 
         UnaryOperator<Life> inGroup = asFollower(notices, alert.life, !transitions.isEmpty(), now);
@@ -130,11 +117,7 @@ final class NotificationPipeline {
         // Timing: personal delays, quiet hours and reminders
         Addressing.Addressed addressed = Addressing.address(
                 notices, this::changesInPlace, one -> outputs.traitsOf(one).filter(), affected::shownTo);
-        store.accept(mentioning(
-                inGroup.apply(addressed.life()),
-                notices.shownTo(incidentReceivers::contains, isPhone),
-                !transitions.isEmpty(),
-                now));
+        store.accept(mentioning(inGroup.apply(addressed.life()), notices.shownTo(), !transitions.isEmpty(), now));
         groups.planned(alert.life, now);
 
         // Grouping: one incident and one message for similar alerts
@@ -164,8 +147,7 @@ final class NotificationPipeline {
                 && !leader.tracking().group().mentions().hasNamed(life.alert())) {
             incidents.grew(link.leaderId(), now);
         }
-        UnaryOperator<Life> change =
-                new FollowerNotices(notices, leader, open.apply(link.causeId()), incidentReceivers).plan(hasChanged);
+        UnaryOperator<Life> change = new FollowerNotices(notices, leader, open.apply(link.causeId())).plan(hasChanged);
         return planned -> {
             Life changed = change.apply(planned);
             if (changed.link().sharesIncident() && !link.sharesIncident()) {
@@ -218,6 +200,13 @@ final class NotificationPipeline {
                         || hasLeftIncident && groups.isFresh(life);
         boolean joins = !grouping.isEmpty() && opens;
         return sharedIncidents.shared(joins ? sharedIncidents.join(shown, grouping, now) : shown);
+    }
+
+    ReceiverKinds kinds(OutputSettings outputs) {
+        return new ReceiverKinds(
+                incidentReceivers,
+                updatingReceivers,
+                one -> outputs.traitsOf(one).filter().goesToPhone());
     }
 
     private boolean changesInPlace(String receiver) {

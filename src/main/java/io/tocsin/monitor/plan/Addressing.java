@@ -76,6 +76,7 @@ public final class Addressing {
         List<Notification> notifications = new ArrayList<>();
         Map<String, Instant> reminders = new HashMap<>(notices.reminders());
         Set<String> ungrouped = new HashSet<>();
+        Set<String> postponed = new HashSet<>();
         for (Notice notice : notices.all()) {
             String receiver = notice.receiver();
             AffectedTeam team = notice.audience().team();
@@ -93,7 +94,11 @@ public final class Addressing {
             if (notice.occasion().followsUp()) {
                 ungrouped.add(receiver);
             }
+            if (team != null && due.isAfter(notices.now.plus(notice.audience().delay(receiver)))) {
+                postponed.add(receiver);
+            }
         }
+        notices.countOn(notices.paging().withLastWords(LastWords.after(notices, postponed)));
         return new Addressed(lifeAfter(notices, reminders), notifications, ungrouped);
     }
 

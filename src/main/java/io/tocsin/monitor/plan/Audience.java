@@ -65,7 +65,8 @@ public final class Audience {
 
     /** The same route and severity with other names, such as those of one step. */
     Audience named(Collection<String> others) {
-        return new Audience(alert, others, severity, team, recipients, now);
+        boolean isSame = others.size() == names.size() && others.containsAll(names);
+        return isSame ? this : new Audience(alert, others, severity, team, recipients, now);
     }
 
     /** The same for one name. */

@@ -43,12 +43,12 @@ public final class FollowerNotices {
      * @param leader null if it has resolved
      * @param cause its likely cause; null if it has none that is open
      */
-    public FollowerNotices(Notices notices, Life leader, Life cause, Set<String> incidentReceivers) {
+    public FollowerNotices(Notices notices, Life leader, Life cause) {
         this.notices = notices;
         this.life = notices.life;
         this.leader = leader;
         this.cause = cause;
-        this.incidentReceivers = incidentReceivers;
+        this.incidentReceivers = notices.kinds.keepIncidents();
     }
 
     /**

@@ -2,6 +2,7 @@ package io.tocsin.monitor.plan;
 
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Episode;
+import io.tocsin.model.LastWord;
 import io.tocsin.model.Life;
 import io.tocsin.model.Paging;
 import io.tocsin.model.Reason;
@@ -36,12 +37,15 @@ public final class Notices {
     /** Whether it has gone on with an interrupted escalation in this step. A deadline does so at its own time, a little before the step ends. */
     final boolean hasResumed;
 
+    final AlertChange change;
+    final ReceiverKinds kinds;
     final Audiences audiences;
     final Recipients recipients;
     final Instant now;
 
     private final Map<String, Notice> byReceiver = new LinkedHashMap<>();
     private final Set<String> heard;
+    private final Set<String> pagedOtherwise = new HashSet<>();
     private final Map<String, Instant> reminders;
     private Paging paging;
 
@@ -52,8 +56,14 @@ public final class Notices {
      * @param routes the names that the rules route it to
      * @param recipients the receivers behind names; any other name is an address that is only displayed
      */
-    public Notices(Life life, Set<String> routes, Recipients recipients, Instant now) {
-        this(life, routes, routes, recipients, now, now);
+    public Notices(
+            Life life,
+            AlertChange change,
+            Set<String> routes,
+            Recipients recipients,
+            ReceiverKinds kinds,
+            Instant now) {
+        this(life, change, routes, routes, recipients, kinds, now, now);
     }
 
     /**
@@ -64,9 +74,11 @@ public final class Notices {
      */
     public Notices(
             Life life,
+            AlertChange change,
             Set<String> routes,
             Set<String> lastRoutes,
             Recipients recipients,
+            ReceiverKinds kinds,
             Instant lastPlanned,
             Instant now) {
         Episode episode = life.tracking().episode();
@@ -77,6 +89,8 @@ public final class Notices {
                         && episode.resumedAt().isBefore(now);
         this.lastRoutes = lastRoutes;
         this.life = life;
+        this.change = change;
+        this.kinds = kinds;
         this.routes = routes;
         this.recipients = recipients;
         this.now = now;
@@ -97,6 +111,11 @@ public final class Notices {
                 || notice.asksForAnswer() && earlier.news().reason() == Reason.CONSEQUENCES) {
             put(notice);
         }
+    }
+
+    /** The same for some receivers of an audience. */
+    void add(Audience audience, Set<String> receivers, Notice.News news, Occasion occasion) {
+        receivers.forEach(receiver -> add(new Notice(receiver, audience, news, occasion)));
     }
 
     /** Adds a page that must not be lost. It takes the place of a notice that asks for no answer. */
@@ -122,11 +141,14 @@ public final class Notices {
     }
 
     /**
-     * Takes back the notice of a receiver, which then knows no more of the alert than before.
+     * Takes back the notice of a receiver, as another alert pages it. It then knows no more of this one than before.
      *
      * @param why what the history says; null to leave no trace there
      */
     void withhold(String receiver, String why) {
+        if (asksForAnswer(receiver)) {
+            countAsPaged(receiver);
+        }
         byReceiver.computeIfPresent(receiver, (any, notice) -> why == null ? null : notice.skipped(why));
         if (!life.tracking().heard().contains(receiver)) {
             heard.remove(receiver);
@@ -139,6 +161,7 @@ public final class Notices {
 
     /** Makes the notice of a receiver a {@linkplain Notification#isQuiet quiet} one. */
     void quieten(String receiver) {
+        countAsPaged(receiver);
         Notice.News news = new Notice.News(
                 ChangeKind.FIRED, Reason.CONSEQUENCES, life.alert().message());
         byReceiver.computeIfPresent(
@@ -150,8 +173,29 @@ public final class Notices {
         heard.add(receiver);
     }
 
+    /** Notes that a receiver which knows the alert needs no page of its own, as when its person has just passed the alert on. */
+    void countAsPaged(String receiver) {
+        pagedOtherwise.add(receiver);
+    }
+
+    /** Whether a receiver is paged in this step, or counts as that. */
+    boolean isPaged(String receiver) {
+        return asksForAnswer(receiver) || pagedOtherwise.contains(receiver);
+    }
+
+    /** The last word to a receiver before this step; null if it does not know the alert. After a release, no earlier page counts. */
+    LastWord lastWord(String receiver) {
+        LastWord word = LastWord.of(life, receiver);
+        return word == null || change.released == null ? word : word.lapsed();
+    }
+
+    /** The notice of a receiver; null if it has none. */
+    Notice of(String receiver) {
+        return byReceiver.get(receiver);
+    }
+
     /** The receivers whose notice shows the alert anew with all that fails with it, so that a response there may cover those. */
-    public List<String> shownTo(Predicate<String> keepsIncidents, Predicate<String> isPhone) {
+    public List<String> shownTo() {
         return all().stream()
                 .filter(one -> one.skipped() == null
                         && DeliveryPlan.callsForAction(one.news().kind()))
@@ -163,7 +207,9 @@ public final class Notices {
                     boolean opens = !life.tracking().heard().contains(one.receiver())
                             || one.news().kind() == ChangeKind.FIRED
                             || one.news().kind() == ChangeKind.ACK_EXPIRED;
-                    return keepsIncidents.test(one.receiver()) ? opens : !isUpdate || !isPhone.test(one.receiver());
+                    return kinds.keepIncidents().contains(one.receiver())
+                            ? opens
+                            : !isUpdate || !kinds.isPhone().test(one.receiver());
                 })
                 .map(Notice::receiver)
                 .toList();

@@ -1,8 +1,6 @@
 package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
@@ -30,7 +28,7 @@ public final class PagingUpdate {
         Recipients recipients = notices.recipients;
         Instant now = notices.now;
         Paging old = life.tracking().paging();
-        if (planned.isEmpty() || !recipients.hasPeople() && !mayMissAnEnd(life) && old.equals(Paging.NONE)) {
+        if (planned.isEmpty() || !recipients.hasPeople() && !old.hasPeople()) {
             return life;
         }
         Map<String, String> people = new HashMap<>(old.people());
@@ -62,8 +60,7 @@ public final class PagingUpdate {
                 unreachable.forEach(one -> waits(audience, one, due, now).forEach(waiting::putIfAbsent));
             }
         }
-        Paging after = new Paging(people, waiting, old.reported(), passedOver, relieved(life, planned));
-        return after.equals(old) ? life : new Life(alert, life.tracking().with(after), life.because());
+        return life.with(new Paging(people, waiting, old.reported(), passedOver, old.lastWords()));
     }
 
     /** By receiver, those of a person's notifications that are due later. */
@@ -77,25 +74,6 @@ public final class PagingUpdate {
             }
         }
         return waits;
-    }
-
-    private static Set<String> relieved(Life life, List<Notification> planned) {
-        Set<String> relieved = new HashSet<>(life.tracking().paging().relieved());
-        boolean counts = life.alert().state() == AlertState.FIRING || mayMissAnEnd(life);
-        for (Notification one : planned) {
-            if (one.change() == ChangeKind.ACKNOWLEDGED && counts) {
-                relieved.add(one.receiver());
-            } else if (asksForAnswer(one) && one.change() != ChangeKind.FELL) {
-                relieved.remove(one.receiver());
-            }
-        }
-        return relieved;
-    }
-
-    /** The end of an acknowledgement is told neither to a team that has no consequences then, nor to a row outside its hours. */
-    private static boolean mayMissAnEnd(Life life) {
-        return !life.tracking().affected().isEmpty()
-                || !life.tracking().schedule().rows().isEmpty();
     }
 
     /** Whether a notification is going to be sent, and asks people to act. */

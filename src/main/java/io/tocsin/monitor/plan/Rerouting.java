@@ -3,6 +3,7 @@ package io.tocsin.monitor.plan;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.LastWord;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
@@ -84,8 +85,9 @@ public final class Rerouting {
             // otherwise a rota counts as told, whoever is on call by now
             known.removeIf(recipients::isOnCall);
         }
-        Notices notices = new Notices(knownTo(life, known), names, recipients, now);
-        new NotificationPlanner(notices, List.of(), null).plan(Set.of(), Set.of(), Set.of());
+        AlertChange nothing = new AlertChange(life, List.of(), List.of(), null, false);
+        Notices notices = new Notices(knownTo(life, known), nothing, names, recipients, ReceiverKinds.CHATS, now);
+        new NotificationPlanner(notices, Set.of(), any -> false).tellOwnRoute();
         Addressing.Addressed plan =
                 Addressing.address(notices, any -> false, any -> ChangeFilter.MESSAGES, (cause, team) -> cause);
         heard.addAll(plan.life().tracking().heard());
@@ -176,7 +178,15 @@ public final class Rerouting {
 
     /** The alert after both changes, with the receivers that know it from now on. */
     public Life after(Life arriving) {
-        return knownTo(arriving, heard);
+        // a receiver that takes an incident over without a message may lack a page that has waited for the removed one
+        Map<String, LastWord> words = new HashMap<>(arriving.tracking().paging().lastWords());
+        heard.stream()
+                .filter(one -> LastWord.of(life, one) == null)
+                .forEach(one -> words.put(
+                        one, new LastWord(LastWord.Kind.LAPSED, life.alert().severity())));
+        starts.forEach(one -> words.remove(one.receiver()));
+        return LastWords.completed(
+                knownTo(arriving.with(arriving.tracking().paging().withLastWords(words)), heard), recipients);
     }
 
     private Notification notification(Alert alert, String receiver, ChangeKind change, String detail, boolean first) {

@@ -29,7 +29,6 @@ import java.util.TreeSet;
  *       when it would have been due.
  *   <li>If a reminder goes to a person who is back on call, the other contact methods follow, as they may have been withdrawn.
  *   <li>If a contact method has failed, the person's later ones do not wait for it.
- *   <li>If the alert has become critical for a person who has it as a warning of a team, nothing is held back any longer.
  * </ul>
  *
  * A hand-over changes nothing for an alert of which no notification or reminder waits.
@@ -40,7 +39,7 @@ public final class StandIns {
     private final Alert alert;
     private final List<Audience> audiences;
     private final Recipients recipients;
-    private final Set<String> incidentReceivers;
+
     private final Instant now;
 
     private final Map<String, String> people;
@@ -59,15 +58,14 @@ public final class StandIns {
      * Decides for one alert.
      *
      * @param notices with those of its own route and its teams
-     * @param incidentReceivers the names of the receivers that keep incidents; they are told no reasons
      */
-    public StandIns(Notices notices, Set<String> incidentReceivers) {
+    public StandIns(Notices notices) {
         this.notices = notices;
         this.life = notices.life;
         this.alert = life.alert();
         this.audiences = notices.audiences.waiting();
         this.recipients = notices.recipients;
-        this.incidentReceivers = incidentReceivers;
+
         this.now = notices.now;
         this.people = new HashMap<>(life.tracking().paging().people());
         life.tracking().paging().waiting().forEach((receiver, wait) -> {
@@ -84,12 +82,11 @@ public final class StandIns {
                 }
             }
         }
-        audiences.stream().filter(this::outranksATeam).forEach(this::catchUp);
     }
 
     /** Whether an alert can need stand-ins at all; most do not, and this costs little to find out. */
     public static boolean concern(Life life, Recipients recipients) {
-        return recipients.hasFailures() || !life.tracking().paging().equals(Paging.NONE);
+        return recipients.hasFailures() || life.tracking().paging().hasPeople();
     }
 
     private void compare(Audience audience, String name, String before) {
@@ -186,45 +183,6 @@ public final class StandIns {
         });
     }
 
-    private boolean outranksATeam(Audience audience) {
-        return audience.severity() == Severity.CRITICAL
-                && !life.tracking().isNormal()
-                && life.tracking().affected().stream()
-                        .anyMatch(team -> team.route().severity() != Severity.CRITICAL);
-    }
-
-    /** Notifies by the contact methods that a warning has left out, or for which it waits until the morning. */
-    private void catchUp(Audience audience) {
-        for (String name : audience.names()) {
-            String person = recipients.isOnCall(name) ? recipients.person(name, audience.severity(), now) : null;
-            if (person == null) {
-                continue;
-            }
-            Audience critical = audience.named(person);
-            Audience warning = critical.ofWarning();
-            for (String receiver : critical.receivers()) {
-                Paging.Wait wait = waiting.get(receiver);
-                boolean held = wait != null && waitsForAMorning(wait, warning);
-                boolean leftOut = person.equals(people.get(name))
-                        && !warning.receivers().contains(receiver)
-                        && !notices.heard().contains(receiver);
-                if ((held || leftOut) && !additions.containsKey(receiver)) {
-                    String detail = "the alert is critical for " + person + " now";
-                    additions.put(receiver, replacement(receiver, critical, kind(audience), detail));
-                    news.add(detail);
-                }
-            }
-        }
-    }
-
-    /** The quiet hours may also be those of the person who was on call before, as a notification keeps its time at a hand-over. */
-    private boolean waitsForAMorning(Paging.Wait wait, Audience warning) {
-        return notices.heard().stream()
-                .filter(recipients.receivers()::contains)
-                .map(receiver -> warning.morning(receiver, now))
-                .anyMatch(morning -> morning != null && !wait.from().isBefore(morning));
-    }
-
     private static Notice replacement(String receiver, Audience audience, ChangeKind kind, String detail) {
         return new Notice(receiver, audience, new News(kind, detail), Occasion.REPLACEMENT);
     }
@@ -256,8 +214,8 @@ public final class StandIns {
                 continue;
             }
             Set<String> shared = recipients.withoutPeople(alert, audience.names());
-            shared.removeIf(
-                    one -> incidentReceivers.contains(one) || !notices.heard().contains(one));
+            shared.removeIf(one -> notices.kinds.keepIncidents().contains(one)
+                    || !notices.heard().contains(one));
             for (String name : audience.names()) {
                 String present = recipients.leadsToReceiver(name, now) ? recipients.person(name, now) : null;
                 for (String person : missed(audience, name)) {
@@ -306,6 +264,6 @@ public final class StandIns {
         notices.stopReminders(withdrawn::containsKey);
         Set<Paging.Report> reported = new HashSet<>(old.reported());
         reported.addAll(reports.keySet());
-        notices.countOn(new Paging(people, old.waiting(), reported, old.passedOver(), old.relieved()));
+        notices.countOn(new Paging(people, old.waiting(), reported, old.passedOver(), old.lastWords()));
     }
 }

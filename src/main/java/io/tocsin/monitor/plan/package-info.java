@@ -6,9 +6,9 @@
  *
  * <ul>
  *   <li>{@link Audiences} finds the receivers behind an alert's own route and behind each team that it affects.
- *   <li>Planners add to {@link Notices} who is to hear what: {@link NotificationPlanner} for the changes of the alert,
- *       {@link TeamNotifications} for those of its teams, {@link SilenceNotices} for a silence that begins, and
- *       {@link StandIns} for people who cannot be reached or go off duty.
+ *   <li>{@link NotificationPlanner} adds to {@link Notices} who is to hear what. Begin with its table. {@link StandIns} adds the people who
+ *       take the place of others that cannot be reached or go off duty.
+ *   <li>{@link LastWords} records what each receiver has last been told, and {@link DuePages} derives from that who is owed a page.
  *   <li>{@link Addressing} alone applies people's delays, quiet hours and intervals, and builds the notifications.
  *   <li>{@link MessageGroups} plans the messages of a group of alerts, and {@link SharedIncidents} the incident that
  *       they share. {@link FollowerNotices} plans what an alert sends while another of its likely fault leads.

@@ -11,16 +11,17 @@ import io.tocsin.model.Head;
 import io.tocsin.model.Life;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.Notification;
+import io.tocsin.model.NotificationState;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Transition;
 import io.tocsin.monitor.escalation.EscalationPlanner;
-import io.tocsin.monitor.plan.NotificationPlanner;
-import io.tocsin.monitor.plan.TeamNotifications;
+import io.tocsin.monitor.plan.RouteEvent;
 import io.tocsin.monitor.plan.UnannouncedEnds;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.Transaction;
+import io.tocsin.store.outbox.DeliveryPlan;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,8 +57,13 @@ public final class StepBuilder {
 
         /** Has its escalations say who is on call. */
         public void namePeople(Recipients recipients, Instant now) {
-            changes.replaceAll(one -> new NumberedChange(
-                    one.number, one.alert, NotificationPlanner.withPeople(one.transition, recipients, now)));
+            changes.replaceAll(one -> one.transition.to().stream().noneMatch(recipients::isOnCall)
+                    ? one
+                    : new NumberedChange(
+                            one.number,
+                            one.alert,
+                            one.transition.saying(
+                                    one.transition.detail() + recipients.addressees(one.transition.to(), now))));
         }
     }
 
@@ -95,18 +101,10 @@ public final class StepBuilder {
     /** By alert that has ended, the names that the rules routed it to until then. */
     private final Map<String, Set<String>> lastRoutes = new HashMap<>();
 
-    /** By alert that has got other labels, the names that it was routed to before. */
-    private final Map<String, Set<String>> routesBeforeLabels = new HashMap<>();
-
-    private final Set<String> withOtherRows = new HashSet<>();
-
     /** The alerts that rules have escalated. */
     private final Set<String> escalatedByRules = new HashSet<>();
 
-    private final Map<String, List<TeamNotifications.Change>> teamChanges = new HashMap<>();
-
-    /** By cause, the keys of the teams that are to hear of its silence. */
-    private final Map<String, Set<String>> silencedTeams = new HashMap<>();
+    private final Map<String, List<RouteEvent>> routeEvents = new HashMap<>();
 
     /** The alerts that have got a revision for their stand-ins. */
     private final Set<String> withStandIns = new HashSet<>();
@@ -211,42 +209,24 @@ public final class StepBuilder {
         return lastRoutes.getOrDefault(alertId, present);
     }
 
+    /** Notes what has happened to a route of an alert. */
+    public void routeEvent(String alertId, RouteEvent event) {
+        routeEvents.computeIfAbsent(alertId, any -> new ArrayList<>()).add(event);
+    }
+
     /** Notes the routes of an alert that gets other labels, before the rules see these. */
     public void labelsChange(String alertId, Set<String> routes) {
-        routesBeforeLabels.putIfAbsent(alertId, Set.copyOf(routes));
+        routeEvent(alertId, new RouteEvent(null, RouteEvent.Kind.RELABELLED, Set.copyOf(routes), null, null));
     }
 
-    /** Null unless the alert has got other labels. */
-    public Set<String> routesBeforeLabels(String alertId) {
-        return routesBeforeLabels.get(alertId);
+    /** What has happened to the routes of an alert in this step, in its order. */
+    public List<RouteEvent> routeEvents(String alertId) {
+        return routeEvents.getOrDefault(alertId, List.of());
     }
 
-    /** Notes that other rows apply to an alert, as their hours have begun or ended or the table was edited. */
-    public void rowsChanged(String alertId) {
-        withOtherRows.add(alertId);
-    }
-
-    /** Whether {@link #rowsChanged} was noted for an alert in this step. */
-    public boolean hasOtherRows(String alertId) {
-        return withOtherRows.contains(alertId);
-    }
-
-    /** Notes what a team that a cause affects has to be told. */
-    public void teamChanged(String causeId, TeamNotifications.Change change) {
-        teamChanges.computeIfAbsent(causeId, any -> new ArrayList<>()).add(change);
-    }
-
-    public List<TeamNotifications.Change> teamChanges(String causeId) {
-        return teamChanges.getOrDefault(causeId, List.of());
-    }
-
-    /** Notes that a team has to be told of the silence of its cause. */
-    public void silencedForTeam(String causeId, String team) {
-        silencedTeams.computeIfAbsent(causeId, any -> new HashSet<>()).add(team);
-    }
-
-    public Set<String> silencedTeams(String causeId) {
-        return silencedTeams.getOrDefault(causeId, Set.of());
+    /** Whether an alert has got a new revision in this step. */
+    public boolean hasRevision(String alertId) {
+        return alerts.containsKey(alertId) && !alerts.get(alertId).changes.isEmpty();
     }
 
     /** Notes that the rules may route an alert to other receivers than before. */
@@ -334,7 +314,21 @@ public final class StepBuilder {
 
     /** Adds a notification. */
     public void send(Notification one) {
-        notifications.add(NotificationPlanner.withoutEcho(one, answeredAt.get(one.alertId())));
+        notifications.add(withoutEcho(one, answeredAt.get(one.alertId())));
+    }
+
+    /**
+     * The same notification; that of an answer counts as sent to the receiver that it came from.
+     *
+     * @param answeredAt the receiver at whose service a person has answered the alert in this step; null if there is none
+     */
+    public static Notification withoutEcho(Notification one, String answeredAt) {
+        if (DeliveryPlan.callsForAction(one.change()) || !one.receiver().equals(answeredAt)) {
+            return one;
+        }
+        Notification.Attempt none =
+                new Notification.Attempt(one.createdAt(), 0, "sent", "not sent: it was answered there");
+        return one.after(List.of(none), NotificationState.SENT, null, null);
     }
 
     /** Adds the notifications of the {@link #report} about an alert, if it has one. */

@@ -102,11 +102,6 @@ public final class AlertEscalator {
         }
         Life following = ((Decision.Changed) alerts.decide(life, new Signal.Reschedule(schedule), now)).life();
         alerts.replaceAndStore(following);
-        Schedule before = life.tracking().schedule();
-        if (schedule.rows().size() != before.rows().size()
-                || schedule.rows().stream().anyMatch(row -> before.row(row.key()) == null)) {
-            alerts.step().rowsChanged(life.alert().id());
-        }
         if (!Objects.equals(schedule.delayEnd(), life.tracking().schedule().delayEnd())) {
             alerts.schedule(life.alert().key(), now);
         }

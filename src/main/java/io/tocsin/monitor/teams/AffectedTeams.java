@@ -121,6 +121,12 @@ public final class AffectedTeams {
                         .orElse(null);
     }
 
+    /** Whether a cause belongs to nobody and its teams are paged for all of it, so that its own route only backs them up. */
+    public boolean isLeftToTeams(Life cause) {
+        return !cause.tracking().affected().isEmpty()
+                && updates.of(cause, session.now()).isLeftToTeams();
+    }
+
     /** The routes of a cause's teams that group it with other alerts, by the receivers that they lead to. */
     public Set<Route> grouped(Life cause, Instant now) {
         Set<Route> routes = new HashSet<>();

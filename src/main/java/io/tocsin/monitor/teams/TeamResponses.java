@@ -4,11 +4,11 @@ import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.escalation.AnswerSource;
 import io.tocsin.monitor.escalation.EscalationPlanner;
+import io.tocsin.monitor.plan.RouteEvent;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.silence.AccountScope;
 import java.time.Instant;
@@ -93,7 +93,7 @@ public final class TeamResponses {
         for (AffectedTeam team : teams) {
             if (!team.hasOwnAck()) {
                 update.teams.put(team.key(), team.acknowledged(ack, from));
-                update.tell(team, ChangeKind.ACKNOWLEDGED, Set.of(), detail, null);
+                update.tell(team, RouteEvent.Kind.ACKNOWLEDGED, detail);
             } else if (!outlasts(team.ack(), ack)) {
                 // the first one stands, and now covers the later consequences of this person's routes too
                 Set<String> both = new HashSet<>(team.ackedFrom());
@@ -130,7 +130,7 @@ public final class TeamResponses {
         // here
         cause.tracking().affected().stream()
                 .filter(team -> team.ack() != null && !team.hasOwnAck() && acks.contains(team.ack()))
-                .forEach(team -> update.tell(team, ChangeKind.ACK_EXPIRED, Set.of(), signal.detail(team.ack()), null));
+                .forEach(team -> update.tell(team, RouteEvent.Kind.RESUMED, signal.detail(team.ack())));
         List<AffectedTeam> covered = coveredBy(cause, acks);
         if (covered.isEmpty()) {
             return;
@@ -140,7 +140,7 @@ public final class TeamResponses {
                 update.teams.put(team.key(), team.acknowledged(team.ack().until(now), team.ackedFrom()));
             } else {
                 update.teams.put(team.key(), update.resumed(team));
-                update.tell(team, ChangeKind.ACK_EXPIRED, Set.of(), signal.detail(team.ack()), null);
+                update.tell(team, RouteEvent.Kind.RESUMED, signal.detail(team.ack()));
             }
         }
         update.details.add(signal.detail(covered.get(0).ack()) + " (for " + TeamUpdates.names(covered) + ")");

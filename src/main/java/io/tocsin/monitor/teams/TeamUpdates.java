@@ -6,7 +6,6 @@ import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Episode;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
@@ -23,7 +22,7 @@ import io.tocsin.monitor.escalation.AnswerSource;
 import io.tocsin.monitor.escalation.EscalationPlanner;
 import io.tocsin.monitor.escalation.PagingReview;
 import io.tocsin.monitor.escalation.RowDelays;
-import io.tocsin.monitor.plan.TeamNotifications;
+import io.tocsin.monitor.plan.RouteEvent;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.Recipients;
@@ -181,11 +180,7 @@ public final class TeamUpdates {
                     begun.add(team);
                 }
                 if (before == null) {
-                    tell(team, ChangeKind.FIRED, Set.of(), null, null);
-                } else if (!before.route().receivers().containsAll(route.receivers())) {
-                    Set<String> gained = new HashSet<>(route.receivers());
-                    gained.removeAll(before.route().receivers());
-                    tell(team, ChangeKind.ROUTED, gained, null, null);
+                    tell(team, RouteEvent.Kind.AFFECTED, null);
                 }
                 running.add(members.key);
                 teams.put(members.key, answered(team));
@@ -225,7 +220,7 @@ public final class TeamUpdates {
             AffectedTeam team = stored == null ? AffectedTeam.begin(members.key, route, now) : stored;
             teams.put(members.key, team.as(members.key, route).stoppedSince(now));
             details.add("its silence also holds back the alerts of " + names(List.of(teams.get(members.key))));
-            alerts.step().silencedForTeam(alert.id(), members.key);
+            tell(team, RouteEvent.Kind.SILENCED, null);
         }
 
         /**
@@ -301,16 +296,12 @@ public final class TeamUpdates {
                 case OWN_ROUTE -> "escalation resumed, as the affected teams no longer cover all of the problem";
             };
             details.add(detail);
-            ChangeKind kind = paused ? ChangeKind.ACKNOWLEDGED : ChangeKind.ACK_EXPIRED;
-            Set<String> called = new HashSet<>();
-            if (turn == SharedCauses.Turn.OWN_ROUTE || !paused && shared.lacksATeam(alert, teams)) {
-                called.addAll(delays.routes(cause));
-                called.addAll(cause.tracking().escalatedTo());
-            }
-            alerts.step()
-                    .teamChanged(
-                            alert.id(),
-                            new TeamNotifications.Change(TeamNotifications.OWN_ROUTE, kind, called, detail, null));
+            RouteEvent.Kind kind = paused ? RouteEvent.Kind.ACKNOWLEDGED : RouteEvent.Kind.RESUMED;
+            alerts.step().routeEvent(alert.id(), new RouteEvent(null, kind, detail));
+        }
+
+        boolean isLeftToTeams() {
+            return shared.turn(cause, teams, now) != SharedCauses.Turn.OWN_ROUTE && !shared.lacksATeam(alert, teams);
         }
 
         /** As {@link #isOverFor}, with the critical consequences that have no team. */
@@ -446,7 +437,7 @@ public final class TeamUpdates {
             }
             String detail =
                     "acknowledgement by " + team.ack().by() + (team.ack().hasExpired(now) ? " expired" : " has ended");
-            tell(team, ChangeKind.ACK_EXPIRED, Set.of(), detail, null);
+            tell(team, RouteEvent.Kind.RESUMED, detail);
             if (team.hasOwnAck()) {
                 details.add(detail + " for " + names(List.of(team)));
             }
@@ -534,7 +525,10 @@ public final class TeamUpdates {
             }
             if (!to.isEmpty()) {
                 String detail = signal.reason(team.level()) + recipients.get().addressees(to, now);
-                tell(team, ChangeKind.ESCALATED, to, detail, signal.by());
+                alerts.step()
+                        .routeEvent(
+                                alert.id(),
+                                new RouteEvent(team.key(), RouteEvent.Kind.ESCALATED, to, detail, signal.by()));
                 details.add("escalated for " + Incident.name(sample) + ": " + detail);
                 alerts.step().escalatedForTeam(alert.id(), level.rules());
             }
@@ -574,8 +568,8 @@ public final class TeamUpdates {
                     .orElse(null);
         }
 
-        void tell(AffectedTeam team, ChangeKind kind, Set<String> names, String detail, String by) {
-            alerts.step().teamChanged(alert.id(), new TeamNotifications.Change(team.key(), kind, names, detail, by));
+        void tell(AffectedTeam team, RouteEvent.Kind kind, String detail) {
+            alerts.step().routeEvent(alert.id(), new RouteEvent(team.key(), kind, detail));
         }
 
         void store(Cause trigger) {

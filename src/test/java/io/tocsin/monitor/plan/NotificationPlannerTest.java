@@ -53,8 +53,10 @@ class NotificationPlannerTest {
 
     private static Addressing.Addressed address(
             Life life, List<Transition> transitions, Set<String> routes, Recipients recipients, Set<String> updating) {
-        Notices notices = new Notices(life, routes, recipients, NOW);
-        new NotificationPlanner(notices, transitions, null).plan(NONE, updating, NONE);
+        AlertChange change = new AlertChange(life, transitions, List.of(), null, !transitions.isEmpty());
+        Notices notices =
+                new Notices(life, change, routes, recipients, new ReceiverKinds(NONE, updating, any -> false), NOW);
+        new NotificationPlanner(notices, NONE, any -> false).plan();
         return Addressing.address(notices, updating::contains, any -> ChangeFilter.MESSAGES, (cause, team) -> cause);
     }
 

@@ -18,8 +18,8 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Severity;
-import io.tocsin.monitor.plan.NotificationPlanner;
 import io.tocsin.monitor.plan.SampleChanges;
+import io.tocsin.monitor.registry.StepBuilder;
 import io.tocsin.store.outbox.OutboxRow.Key;
 import java.time.Duration;
 import java.time.Instant;
@@ -132,7 +132,7 @@ final class QueueHistory {
             // suppressed, or its incident stays open
             n = n.planned(SKIPPED, "not needed", "", null);
         } else if (dice == 1 && !DeliveryPlan.callsForAction(kind)) {
-            n = NotificationPlanner.withoutEcho(n, n.receiver());
+            n = StepBuilder.withoutEcho(n, n.receiver());
         } else if (dice < 4 && kind != ACKNOWLEDGED) {
             n = n.planned(PENDING, null, "", now.plusSeconds(30));
         }

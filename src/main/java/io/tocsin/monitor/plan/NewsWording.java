@@ -1,0 +1,139 @@
+package io.tocsin.monitor.plan;
+
+import io.tocsin.model.Alert;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.LastWord;
+import io.tocsin.model.Reason;
+import io.tocsin.model.Transition;
+import io.tocsin.monitor.plan.Notice.News;
+import io.tocsin.oncall.Recipients;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** Says what a notice tells its receiver, once {@link NotificationPlanner} has decided that it gets one. For one alert in one step. */
+final class NewsWording {
+    /** For a receiver that does not know the alert, as after a hand-over, the alert begins with it. */
+    static final News REMINDER = new News(ChangeKind.FIRED, "reminder: still not acknowledged");
+
+    private static final String NEWLY_ROUTED = "the rules now route the alert to this receiver";
+    private static final String AFFECTED = " (you are notified because it causes alerts that are routed to you)";
+
+    private final Notices notices;
+    private final Alert alert;
+    private final AlertChange change;
+    private final Transition main;
+    private final Audience own;
+    private final Set<String> delayed;
+
+    /** Worded on first use, as most steps notify no one. */
+    private News ofMain;
+
+    /** @param delayed the names in the alert's rows with a delay */
+    NewsWording(Notices notices, Set<String> delayed) {
+        this.notices = notices;
+        this.alert = notices.life.alert();
+        this.change = notices.change;
+        this.main = change.main;
+        this.own = notices.audiences.own();
+        this.delayed = delayed;
+    }
+
+    /** The transition of the step. Without one, the receiver is new on the route. */
+    News ofTransition(String receiver) {
+        if (ofMain == null && main == null) {
+            ofMain = news(ChangeKind.ROUTED, null, NEWLY_ROUTED);
+        } else if (ofMain == null) {
+            // after a suppression, the alert begins now for its receivers
+            boolean begins = main.kind() == ChangeKind.ROUTED && !change.onlyGrows();
+            ofMain = news(begins ? ChangeKind.FIRED : main.kind(), main.reason(), reason());
+        }
+        if (notices.lastWord(receiver) != null) {
+            return ofMain;
+        }
+        News first = change.onlyGrows() ? new News(ChangeKind.ROUTED, NEWLY_ROUTED) : ofMain;
+        return isAfterItsDelay(receiver, first.kind())
+                ? news(ChangeKind.FIRED, first.reason(), alert.message())
+                : first;
+    }
+
+    /** A page that is due without a transition says how the alert differs from the last word to its receiver. */
+    News ofPage(String receiver, Audience route) {
+        LastWord word = notices.lastWord(receiver);
+        RouteEvent resumed = change.event(own, RouteEvent.Kind.RESUMED);
+        if (resumed != null && own.receivers().contains(receiver)) {
+            return new News(ChangeKind.ACK_EXPIRED, resumed.detail());
+        }
+        boolean hasLapsed = word != null && word.kind() == LastWord.Kind.LAPSED;
+        Reason reason = change.released == null && hasLapsed ? Reason.RELEASED : change.released;
+        if (route.team() != null) {
+            return new News(
+                    ChangeKind.FIRED,
+                    reason,
+                    Objects.requireNonNullElse(alert.firedMessage(), alert.message()) + AFFECTED);
+        }
+        if (word == null || hasLapsed) {
+            return news(ChangeKind.FIRED, reason, "the problem is still there, and nobody has acknowledged it");
+        }
+        if (word.isTaken()) {
+            return new News(ChangeKind.ACK_EXPIRED, "no acknowledgement covers all of the problem");
+        }
+        return notices.life.tracking().schedule().rise() == null
+                ? news(ChangeKind.FIRED, null, NEWLY_ROUTED)
+                : news(
+                        ChangeKind.RAISED,
+                        null,
+                        "from " + word.severity().wire() + " to "
+                                + alert.severity().wire());
+    }
+
+    /** Whether a change concerns a receiver only because the delay of its row is over. */
+    private boolean isAfterItsDelay(String receiver, ChangeKind kind) {
+        boolean isForOthers = kind == ChangeKind.ROUTED
+                || kind == ChangeKind.ESCALATED
+                        && !own.named(main.to()).receivers().contains(receiver);
+        return isForOthers && own.named(delayed).receivers().contains(receiver);
+    }
+
+    private News news(ChangeKind kind, Reason reason, String text) {
+        String detail = text;
+        String recovery = notices.life.tracking().recovery().summary(alert, notices.now);
+        if (!recovery.isEmpty()) {
+            detail += kind == ChangeKind.FIRED ? " (" + recovery + ")" : "; " + recovery;
+        }
+        if (change.beginsToFlap && kind != ChangeKind.RESOLVED) {
+            boolean escalates = notices.life.phase().mayEscalate(alert.severity());
+            detail += " (" + alert.suppression().text() + ": "
+                    + (escalates ? "only its escalation is notified" : "no further notifications")
+                    + " until its state is stable)";
+        }
+        return new News(
+                kind, reason, change.needsNoAction() || kind == ChangeKind.ESCALATED ? detail : detail + vacancies());
+    }
+
+    private String vacancies() {
+        Recipients recipients = notices.recipients;
+        List<String> vacant = recipients.unreached(own.names(), notices.now).stream()
+                .filter(recipients::isOnCall)
+                .toList();
+        return vacant.isEmpty() ? "" : " (to " + recipients.text(vacant, notices.now) + ")";
+    }
+
+    private String reason() {
+        if (main.kind() == ChangeKind.ESCALATED) {
+            return escalation(main);
+        }
+        return change.transitions.stream()
+                .filter(other -> main.kind() == ChangeKind.FIRED && other.kind() == ChangeKind.ESCALATED)
+                .findFirst()
+                .map(escalated -> main.detail() + " (escalated at once: " + escalation(escalated) + ")")
+                .orElse(main.detail());
+    }
+
+    /** The reason with its addressees, which it has already if a rota or a person is among them. */
+    private String escalation(Transition transition) {
+        return transition.to().stream().anyMatch(notices.recipients::isOnCall)
+                ? transition.detail()
+                : transition.detail() + notices.recipients.addressees(transition.to(), transition.at());
+    }
+}
