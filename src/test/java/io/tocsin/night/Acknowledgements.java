@@ -57,25 +57,28 @@ final class Acknowledgements {
     }
 
     private boolean mayRespondFor(Sight sight, History alert) {
-        return sight.team() == null
-                || alert.node() == null
-                || manual.night.targets(alert.node(), alert.firedAt).stream()
-                        .anyMatch(labels -> sight.team().equals(labels.get("team")));
+        return sight.team() == null || alert.node() == null || isOfItsTeam(sight, alert.node(), alert.firedAt);
+    }
+
+    private boolean isOfItsTeam(Sight sight, String node, int at) {
+        return manual.night.targets(node, at).stream()
+                .anyMatch(labels -> sight.team().equals(labels.get("team")));
     }
 
     /** An acknowledgement covers the other alerts of a chain that were shown and go to the same people, a consequence only until the repair. */
     private boolean mayBeAnsweredInItsGroup(History alert, int at) {
         for (Acknowledgement ack : manual.transcript.acknowledgements) {
-            History answered = ack.alert();
+
             if (!ack.span().contains(at) && ack.span().from() != at) {
                 continue;
             }
             for (History one : Exemptions.withStandIns(manual, alert, at)) {
-                if (manual.mayShareAFault(answered, one)
-                        && !manual.mayCause(answered, one)
-                        && !outlasts(one, answered, at)
-                        && shown.wasShown(ack.sight(), answered(ack), one)
-                        && goesToTheSamePeople(one, ack, at)) {
+                if (answered(ack).stream()
+                        .anyMatch(answered -> manual.mayShareAFault(answered, one)
+                                && !manual.mayCause(answered, one)
+                                && !outlasts(one, answered, at)
+                                && shown.wasShown(ack.sight(), answered(ack), one)
+                                && goesToTheSamePeople(one, answered, ack, at))) {
                     return true;
                 }
             }
@@ -90,9 +93,9 @@ final class Acknowledgements {
                 && !Chains.liesBelow(manual.night, alert, cause);
     }
 
-    private boolean goesToTheSamePeople(History alert, Acknowledgement ack, int at) {
+    private boolean goesToTheSamePeople(History alert, History answered, Acknowledgement ack, int at) {
         return manual.moments(ack.span().from(), at).stream().anyMatch(then -> {
-            Set<String> people = manual.withConsequences(ack.alert(), then).stream()
+            Set<String> people = manual.withConsequences(answered, then).stream()
                     .flatMap(one -> manual.standing(one, then).possibleRoutes().stream())
                     .flatMap(route -> route.names().stream())
                     .collect(Collectors.toSet());
@@ -246,11 +249,13 @@ final class Acknowledgements {
         return alerts;
     }
 
-    /** False only for someone who is on the route of an affected team, and not on the alert's own. */
+    /** False only for someone who is on the route of an affected team, and not on the alert's own, or whose account lacks one of its servers. */
     private boolean mayBeForAll(Acknowledgement ack, History answered) {
         int given = ack.span().from();
-        return ack.sight().team() != null
-                || mayBeOnRoute(ack, answered, given)
+        if (ack.sight().team() != null) {
+            return answered.at(given).namedNodes().stream().allMatch(node -> isOfItsTeam(ack.sight(), node, given));
+        }
+        return mayBeOnRoute(ack, answered, given)
                 || manual.withConsequences(answered, given).stream()
                         .filter(other -> other.isCritical(given) && wasNamed(other, answered, given))
                         .noneMatch(other -> manual.isOn(teamRoutes(answered, other, given), ack.receiver()));
@@ -274,6 +279,9 @@ final class Acknowledgements {
     }
 
     private boolean isOnRouteSince(Acknowledgement ack, History alert, int at) {
+        if (ack.sight().team() != null) {
+            return mayRespondFor(ack.sight(), alert);
+        }
         return manual.moments(ack.span().from(), at).stream().anyMatch(moment -> mayBeOnRoute(ack, alert, moment));
     }
 

@@ -131,6 +131,15 @@ sealed interface Event {
      */
     record Reload(Span span, List<Row> rows, String renamed) implements Event {}
 
+    /** The default rules are those of an earlier release. */
+    record ReleasedRules(Span span, String release) implements Event {}
+
+    /**
+     * The response of this second is to a message that a receiver has got about an alert, whatever its {@code choice} says. A kept
+     * night so tells the same story when the product sends more messages or fewer.
+     */
+    record Chosen(Span span, String receiver, String alert) implements Event {}
+
     /** The process is killed and starts again. */
     record Restart(Span span) implements Event {}
 

@@ -56,12 +56,4 @@ final class Exemptions {
                 && at < repaired.endedAt + (isProbe ? 3 * Scrapes.INTERVAL : WAIT_AFTER_REPAIR)
                 && manual.mayShareAFault(repaired, alert);
     }
-
-    /** Whether hours or an edit have routed an alert to a name only after the repair of its cause, so that the name waits with the others. */
-    static boolean isNewDuringAWait(Manual manual, String name, History alert, int at) {
-        return manual.transcript.alerts.values().stream()
-                .filter(repaired -> waitsAfter(manual, repaired, alert, at))
-                .anyMatch(repaired -> manual.standing(alert, repaired.endedAt).routes().stream()
-                        .noneMatch(route -> route.receivers().contains(name)));
-    }
 }

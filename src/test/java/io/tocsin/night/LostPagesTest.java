@@ -257,7 +257,7 @@ class LostPagesTest {
     }
 
     private void assertNoViolation() {
-        assertThat(new Simulation(rules).violations(night())).isEmpty();
+        assertThat(Invariant.violations(night(), NightRun.play(night(), rules))).isEmpty();
     }
 
     private List<String> kindsAfter(Consumer<Transcript> fault) {

@@ -6,6 +6,7 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.NotificationState;
 import io.tocsin.night.Transcript.History;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -69,6 +70,7 @@ final class Manual {
     private final Map<History, Map<Integer, Standing>> standings = new HashMap<>();
     private final boolean hasChains;
     private List<Transcript.Message> planned;
+    private List<Transcript.Message> attempts;
 
     /**
      * A row that applies, or the shipped routing.
@@ -110,8 +112,8 @@ final class Manual {
         firings.forEach(firing -> add(firing.span()));
         night.events().forEach(event -> add(event.span()));
         silences.forEach(silence -> add(silence.span()));
-        night.installation().rows().forEach(row -> add(row.hours()));
-        night.all(Event.Edit.class).forEach(edit -> edit.rows().forEach(row -> add(row.hours())));
+        night.installation().rows().forEach(this::addHours);
+        night.all(Event.Edit.class).forEach(edit -> edit.rows().forEach(this::addHours));
         routingChanges = new TreeSet<>(changes);
         routingChanges.add(0);
         transcript.acknowledgements.forEach(ack -> add(ack.span()));
@@ -120,11 +122,16 @@ final class Manual {
         add(new Span(0, night.end()));
     }
 
-    private void add(Span span) {
-        if (span != null) {
-            changes.add(span.from());
-            changes.add(span.until());
+    private void addHours(Row row) {
+        if (row.hours() != null) {
+            add(row.hours().latestBy(0));
+            add(row.hours());
         }
+    }
+
+    private void add(Span span) {
+        changes.add(span.from());
+        changes.add(span.until());
     }
 
     /** The first of some seconds, and the later ones at which anything changes. Nothing changes between them. */
@@ -150,6 +157,16 @@ final class Manual {
                 .computeIfAbsent(
                         Math.max(routingChanges.floor(Math.max(0, at)), alert.severitySince(at)),
                         moment -> isAboutSeveralNodes(alert) ? ofSeveral(alert, moment) : ofOne(alert, moment));
+    }
+
+    /** Each way in which an alert stands between two times. */
+    Stream<Standing> standings(History alert, int first, int last) {
+        return Stream.of(
+                        Stream.of(first),
+                        routingChanges.subSet(first, false, Math.max(first, last), true).stream(),
+                        alert.revisions.stream().map(History.Revision::at).filter(at -> first < at && at <= last))
+                .flatMap(some -> some)
+                .map(at -> standing(alert, at));
     }
 
     private Standing ofOne(History alert, int at) {
@@ -331,8 +348,15 @@ final class Manual {
         if (alert.type().startsWith("node_")) {
             return named(alert, sets, at);
         }
-        // an alert about a check or a disk has the labels of its own target
-        return named(alert, List.of(sets.get(alert.first.subject().endsWith("/app") ? 1 : 0)), at);
+        if (alert.type().startsWith("health_check_")) {
+            return named(alert, List.of(sets.get(alert.first.subject().endsWith("/app") ? 1 : 0)), at);
+        }
+        // an alert about a value on the exporter's page has the labels of its last reading
+        int read = at;
+        while (read > 0 && !night.reports(alert.node(), read)) {
+            read = routingChanges.floor(read) - 1;
+        }
+        return named(alert, labelsOf(alert.node(), read).subList(0, 1), at);
     }
 
     private Map<String, String> sentLabels(History alert) {
@@ -402,7 +426,8 @@ final class Manual {
             boolean asShipped = daysOff.leaveToShippedSteps(rows);
             for (Row row : rows) {
                 List<Row.Step> steps = asShipped ? shipped : row.steps() == null ? List.of() : row.steps();
-                routes.add(new Route(row.hours(), row.receivers(), steps, asShipped, row.groupWait()));
+                Span hours = row.hours() == null ? null : row.hours().latestBy(at);
+                routes.add(new Route(hours, row.receivers(), steps, asShipped, row.groupWait()));
             }
             if (rows.isEmpty()) {
                 List<String> paged =
@@ -421,7 +446,7 @@ final class Manual {
             if (Match.all(row.labels(), labels)
                     && row.unless().stream().noneMatch(exception -> Match.all(exception, labels))
                     && (row.severity() == null || row.severity().equals(labels.get("severity")))
-                    && (row.hours() == null || row.hours().contains(at) && daysOff.applies(row))) {
+                    && (row.hours() == null || row.hours().latestBy(at).contains(at) && daysOff.applies(row))) {
                 rows.add(row);
                 if (!row.continues()) {
                     break;
@@ -586,15 +611,14 @@ final class Manual {
         return planned;
     }
 
-    /** Whether somebody for whom a name may stand has refused a message by a time. Who is tried then is left to {@link SomebodyIsReached}. */
-    boolean hasFailingPhone(String name, int at) {
-        return transcript.refusals.stream()
-                .filter(refusal -> refusal.at() <= at)
-                .map(refusal -> Installation.person(refusal.receiver()))
-                .anyMatch(person -> members(name).contains(person)
-                        || takeovers.stream()
-                                .anyMatch(shift -> shift.rota().equals(name)
-                                        && shift.person().equals(person)));
+    /** What receivers got or refused, in the order of time. Who else is tried after a refusal is left to {@link SomebodyIsReached}. */
+    List<Transcript.Message> attempts() {
+        if (attempts == null) {
+            attempts = Stream.concat(transcript.messages.stream(), transcript.refusals.stream())
+                    .sorted(Comparator.comparing(Transcript.Message::at))
+                    .toList();
+        }
+        return attempts;
     }
 
     /** Whether one alert may stand for another, directly or through a third. One of Prometheus does for another only by a user's rule. */
@@ -643,6 +667,9 @@ final class Manual {
             case "node_silent" -> !other.type().equals("node_failure");
             case "InstanceDown" -> !isOfPrometheus(other) && !other.type().equals("node_failure");
             case "health_check_failed" -> other.type().equals("health_check_failed");
+            case "redis_down", "postgresql_down" ->
+                other.type().equals("health_check_failed")
+                        && !other.first.subject().endsWith("/app");
             case "disk_usage" -> other.type().equals("disk_full");
             case SiteRules.RAID -> other.type().equals("linux_raid_gone");
             default -> false;

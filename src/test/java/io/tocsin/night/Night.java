@@ -1,6 +1,7 @@
 package io.tocsin.night;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,21 @@ record Night(long seed, Installation installation, List<Event> events) {
             last = Math.max(last, event.span().until());
         }
         return last + CALM;
+    }
+
+    /** The same night with further events. */
+    Night with(List<? extends Event> more) {
+        List<Event> all = new ArrayList<>(events);
+        all.addAll(more);
+        all.sort(Comparator.comparing(event -> event.span().from()));
+        return new Night(seed, installation, List.copyOf(all));
+    }
+
+    Night without(Class<? extends Event> kind) {
+        return new Night(
+                seed,
+                installation,
+                events.stream().filter(one -> !kind.isInstance(one)).toList());
     }
 
     <E extends Event> List<E> all(Class<E> kind) {

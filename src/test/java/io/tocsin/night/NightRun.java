@@ -61,6 +61,9 @@ final class NightRun {
         this.settings = new ProductSettings(night);
         this.simulator = new ClusterSimulator(withTable(night.installation().rows(), 0));
         this.responders = new Responders(night, simulator, transcript);
+        transcript.escalatesToNextPerson =
+                rules.texts().get("escalation/ladder_critical.drl").contains(Manual.NEXT);
+        transcript.findsOutages = rules.texts().containsKey("quorum/nodes_down.drl");
     }
 
     /** @param rules the rules of a folder, whose tables of routes are replaced */

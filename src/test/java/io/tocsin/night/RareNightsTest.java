@@ -435,7 +435,8 @@ class RareNightsTest {
     }
 
     private void assertNoViolation(RuleSet inForce) {
-        assertThat(new Simulation(inForce).violations(night())).isEmpty();
+        assertThat(Invariant.violations(night(), NightRun.play(night(), inForce)))
+                .isEmpty();
     }
 
     /** The seconds at which a person is asked to act. */

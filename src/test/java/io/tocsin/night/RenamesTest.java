@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A rename changes nothing about who is notified of what, however its files are saved. Takes the flags of {@link NightsTest}. */
+/** A rename changes nothing about who is notified of what, however its files are saved. {@code -Dtocsin.nights} plays more nights. */
 class RenamesTest {
     private static final long FIRST = Long.getLong("tocsin.nights.seed", 1);
     private static final long NIGHTS = Long.getLong("tocsin.nights", 100);

@@ -42,7 +42,7 @@ final class Responders {
                 .filter(one -> one.alert().isOpen(at) && !one.alert().at(at).acknowledged())
                 .toList();
         if (!calls.isEmpty()) {
-            Message call = calls.get(answer.choice() % calls.size());
+            Message call = choose(calls, answer.choice(), at);
             acknowledge(call.alert(), call.receiver(), answer.lasts(), answer.lasts() > 0, at);
         }
     }
@@ -68,7 +68,7 @@ final class Responders {
         if (calls.isEmpty()) {
             return;
         }
-        Message call = calls.get(answer.choice() % calls.size());
+        Message call = choose(calls, answer.choice(), at);
         List<History> episode = episodes.of(call.alert());
         History last = episode.get(episode.size() - 1);
         String person = Installation.person(call.receiver());
@@ -79,6 +79,21 @@ final class Responders {
         } else {
             transcript.lateAnswers.add(new Transcript.LateAnswer(at, last, call.receiver()));
         }
+    }
+
+    private Message choose(List<Message> calls, int choice, int at) {
+        List<Message> named = calls.stream()
+                .filter(one -> night.events().contains(chosen(one, at)))
+                .toList();
+        List<Message> among = named.isEmpty() ? calls : named;
+        Message usual = calls.get(choice % calls.size());
+        Message call = among.contains(usual) ? usual : among.get(choice % among.size());
+        transcript.chosen.add(chosen(call, at));
+        return call;
+    }
+
+    private static Event.Chosen chosen(Message call, int at) {
+        return new Event.Chosen(new Span(at, at), call.receiver(), call.alert().toString());
     }
 
     /** Whether all alerts of an episode were critical and notified for themselves, and it may still go on. */
@@ -139,7 +154,7 @@ final class Responders {
         if (calls.isEmpty()) {
             return;
         }
-        Message call = calls.get(press.choice() % calls.size());
+        Message call = choose(calls, press.choice(), at);
         History alert = call.alert();
         String via = call.receiver();
         String person = Installation.person(via);
@@ -193,7 +208,7 @@ final class Responders {
         if (calls.isEmpty()) {
             return;
         }
-        Message call = calls.get(event.choice() % calls.size());
+        Message call = choose(calls, event.choice(), at);
         // a silence is about the subject, and so about the latest alert that has it
         History alert = transcript.alerts.values().stream()
                 .filter(call.alert()::hasKeyOf)

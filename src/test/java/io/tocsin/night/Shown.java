@@ -53,7 +53,7 @@ final class Shown {
                         && manual.transcript.alerts.containsKey(message.likelyCause())
                         && manual.transcript.alerts.get(message.likelyCause()).hasKeyOf(alert)
                 || incident.more() > 0
-                        && alert.firedAt <= at + DETECTION
+                        && alert.firedAt <= at
                         && (manual.mayCause(message.alert(), alert) || manual.mayShareAFault(message.alert(), alert));
         return named
                 && manual.transcript.alerts.values().stream()
@@ -199,13 +199,13 @@ final class Shown {
                         manual.withConsequences(cause, sight.given()).stream()
                                 .filter(one -> wasShown(sight, answered, one)))
                 .flatMap(some -> some)
-                .flatMap(one -> manual.moments(Math.min(sight.until(), one.firedAt), at).stream()
-                        .flatMap(then -> manual.standing(one, then).possibleRoutes().stream()))
+                .distinct()
+                .flatMap(one -> manual.standings(one, Math.min(sight.until(), one.firedAt), at))
+                .flatMap(standing -> standing.possibleRoutes().stream())
                 .flatMap(route -> route.names().stream())
                 .collect(Collectors.toSet());
-        return manual.moments(Math.min(sight.given(), alert.firedAt), at).stream()
-                .anyMatch(then -> manual.standing(alert, then).routes().stream()
-                        .allMatch(route -> people.containsAll(route.names())));
+        return manual.standings(alert, Math.min(sight.given(), alert.firedAt), at)
+                .anyMatch(standing -> standing.routes().stream().allMatch(route -> people.containsAll(route.names())));
     }
 
     /** An outage that flaps has a new wave with each return, of which no message tells. */

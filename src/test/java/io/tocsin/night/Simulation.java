@@ -1,35 +1,59 @@
 package io.tocsin.night;
 
+import io.tocsin.Releases;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.parse.RuleProblems;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 
-/** Plays nights under the rules of one folder. Any number of threads may use it.
- *
- * @param nextPerson whether the folder's shipped escalation names the next person of the rota
- */
-record Simulation(RuleSet rules, boolean nextPerson) {
-    /** With the rules of this release. */
-    Simulation(RuleSet rules) {
-        this(rules, true);
+/** Plays and judges nights, each under the rules that it names, which stay loaded until it is closed. Any number of threads may use it. */
+final class Simulation implements AutoCloseable {
+    private record Choice(Path folder, boolean withSiteRules) {}
+
+    private final Map<Choice, RuleSet> loaded = new HashMap<>();
+
+    /** The default rules of this release or an earlier one. A night with steady scrapes has the {@link SiteRules} too. */
+    synchronized RuleSet rules(Night night) {
+        Path folder = night.all(Event.ReleasedRules.class).stream()
+                .map(one -> Releases.rules(one.release()))
+                .findFirst()
+                .orElse(Path.of("rules"));
+        return loaded.computeIfAbsent(new Choice(folder, night.repeatsAlerts()), Simulation::load);
+    }
+
+    private static RuleSet load(Choice choice) {
+        try {
+            return choice.withSiteRules ? SiteRules.load(choice.folder) : RuleSet.load(choice.folder);
+        } catch (RuleProblems refused) {
+            throw new IllegalStateException(choice.toString(), refused);
+        }
+    }
+
+    Transcript play(Night night) {
+        return NightRun.play(night, rules(night));
     }
 
     /** The first violation of each invariant. */
     List<Violation> violations(Night night) {
-        Transcript transcript = NightRun.play(night, rules);
-        transcript.escalatesToNextPerson = nextPerson;
-        transcript.findsOutages = rules.texts().containsKey("quorum/nodes_down.drl");
-        return Invariant.violations(night, transcript);
+        return Invariant.violations(night, play(night));
     }
 
-    /** The smallest night that shows a kind of violation, as a scenario that fails. */
-    String shrunk(Night night, String kind) {
-        Night small = Shrinker.shrink(night, one -> violation(one, kind).isPresent());
-        return ScenarioText.failing(
-                small, NightRun.play(small, rules), violation(small, kind).orElseThrow());
+    /** The same night, which names the messages to which its people respond. */
+    Night pinned(Night night) {
+        return night.without(Event.Chosen.class).with(play(night).chosen);
     }
 
-    private Optional<Violation> violation(Night night, String kind) {
-        return violations(night).stream().filter(one -> one.kind().equals(kind)).findFirst();
+    /** The smallest night that shows a kind of violation. */
+    Night shrunk(Night night, String kind) {
+        return pinned(Shrinker.shrink(
+                pinned(night),
+                one -> violations(one).stream().anyMatch(found -> found.kind().equals(kind))));
+    }
+
+    @Override
+    public synchronized void close() {
+        loaded.values().forEach(RuleSet::close);
     }
 }

@@ -16,7 +16,8 @@ record Span(int from, int until) {
     static final Instant BEGIN = Instant.parse("2026-01-05T03:00:00Z");
 
     static final int MINUTE = 60;
-    static final int NEVER = 24 * 60 * MINUTE;
+    static final int DAY = 24 * 60 * MINUTE;
+    static final int NEVER = DAY;
 
     static Instant instant(int second) {
         return BEGIN.plusSeconds(second);
@@ -38,6 +39,12 @@ record Span(int from, int until) {
 
     boolean contains(int second) {
         return from <= second && second < until;
+    }
+
+    /** Of hours that come every day, those that have begun last by a time. */
+    Span latestBy(int second) {
+        int shift = Math.floorDiv(second - from, DAY) * DAY;
+        return new Span(from + shift, until + shift);
     }
 
     int length() {

@@ -102,8 +102,6 @@ final class ThreePromises implements Invariant {
             List<History> alerts = Exemptions.withStandIns(manual, alert, at);
             if (inbox.stream().anyMatch(message -> alerts.stream().anyMatch(one -> standsFor(message, one, inbox, at)))
                     || Exemptions.apply(manual, alert, at)
-                    || Exemptions.isNewDuringAWait(manual, name, alert, at)
-                    || manual.hasFailingPhone(name, at)
                     || responses.mayBeSilencedWithServers(alert, at)) {
                 return null;
             }
@@ -143,19 +141,19 @@ final class ThreePromises implements Invariant {
         }
 
         private List<Message> all(String receiver) {
-            return manual.night.isEverSlow(receiver) ? manual.planned() : manual.transcript.messages;
+            return manual.night.isEverSlow(receiver) ? manual.planned() : manual.attempts();
         }
 
         /** Whether a message that has come keeps the first promise for an alert. */
         private boolean standsFor(Message message, History alert, List<Message> inbox, int at) {
             History about = message.alert();
             boolean pager = Installation.isPager(message.receiver());
-            if (message.change() == ChangeKind.ACKNOWLEDGED
-                    || !message.isCritical() && !(about == alert && roseOutsideItsHours(message))) {
+            if (message.change() == ChangeKind.ACKNOWLEDGED || !message.isCritical()) {
                 return false;
             }
             if (about == alert && (message.calls() || pager)) {
-                return thread(message, at) == Thread.OPEN || !pager && thread(message, at) == Thread.ANSWERED;
+                return thread(message, at) == Thread.OPEN
+                        || !pager && thread(message, at) == Thread.ANSWERED && hasPassedOn(message, at);
             }
             if (about == alert) {
                 // a quiet message relies on another one to wake somebody
@@ -167,16 +165,15 @@ final class ThreePromises implements Invariant {
                     || shown.isInWave(message, alert)
                     || shown.isInReturn(message, alert, at)
                     || pager && manual.mayCause(about, alert)
-                    || pager && isNewToAnIncident(alert, message.receiver(), at) && manual.mayShareAFault(about, alert);
+                    || pager && isNewToAnIncident(alert, at) && manual.mayShareAFault(about, alert);
             return includes && !about.hasKeyOf(alert) && rings(message, alert, at);
         }
 
-        /** The five minutes count from when an alert has fired or risen, its silence has ended, or hours have brought it to the receiver. */
-        private boolean isNewToAnIncident(History alert, String receiver, int at) {
+        /** The five minutes count from when an alert has fired or risen, or its silence has ended. */
+        private boolean isNewToAnIncident(History alert, int at) {
             return at < Math.max(alert.firedAt, alert.severitySince(at)) + UNNAMED
                     || manual.moments(at - UNNAMED, at).stream()
-                            .anyMatch(then -> manual.standing(alert, then).silenced()
-                                    || isRoutedTo(receiver, alert, at) && !isRoutedTo(receiver, alert, then));
+                            .anyMatch(then -> manual.standing(alert, then).silenced());
         }
 
         private boolean isRoutedTo(String receiver, History alert, int at) {
@@ -195,22 +192,18 @@ final class ThreePromises implements Invariant {
 
         private boolean isAnswered(Message message, int at) {
             History alert = message.alert();
-            // whoever has passed an alert on gets no message that its acknowledgement is over
-            boolean passedOn = manual.transcript.passedOn.stream()
-                    .anyMatch(pass -> pass.at() <= at && pass.by().equals(Installation.person(message.receiver())));
-            return thread(message, at) == Thread.ANSWERED && !passedOn
+            return thread(message, at) == Thread.ANSWERED && !hasPassedOn(message, at)
                     || alert.at(at).acknowledged()
                     || manual.transcript.pressedSilences.stream().anyMatch(one -> one.matches(alert, at))
                     || manual.standing(alert, at).silenced();
         }
 
-        /** A row gets no change of severity outside its hours, and no second first message when they begin again. */
-        private boolean roseOutsideItsHours(Message call) {
-            return call.alert().revisions.stream()
-                    .anyMatch(one -> one.change() == ChangeKind.RAISED
-                            && manual.standing(call.alert(), one.at()).routes().stream()
-                                    .flatMap(route -> route.receivers().stream())
-                                    .noneMatch(name -> manual.wentTo(call, name)));
+        /** Whoever has passed an alert on gets no message that its acknowledgement is over. */
+        private boolean hasPassedOn(Message message, int at) {
+            return manual.transcript.passedOn.stream()
+                    .anyMatch(pass -> message.at() <= pass.at()
+                            && pass.at() <= at
+                            && pass.by().equals(Installation.person(message.receiver())));
         }
 
         /** What the receiver of a message has last heard of its alert or incident. */

@@ -40,6 +40,9 @@ final class Transcript {
     boolean findsOutages;
 
     final List<Acknowledgement> acknowledgements = new ArrayList<>();
+    /** The messages to which people have responded. */
+    final List<Event.Chosen> chosen = new ArrayList<>();
+
     final List<PassedOn> passedOn = new ArrayList<>();
     final List<PassedOn> refusedPasses = new ArrayList<>();
     final List<LateAnswer> lateAnswers = new ArrayList<>();

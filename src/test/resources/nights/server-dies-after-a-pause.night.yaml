@@ -1,0 +1,112 @@
+# The default routing has paused just before a server of its own dies.
+seed: 1315
+installation:
+  teams: [db, shop, web]
+  nodes:
+  - {name: n1, team: web, env: prod, place: sw3}
+  - {name: n2, team: web, env: prod, place: sw5}
+  - {name: n3, team: web, env: prod, place: sw5}
+  - {name: n4, team: web, env: prod, place: sw1, appTeam: db}
+  - {name: n5, team: shop, env: prod, place: sw4}
+  - {name: n6, team: db, env: prod, place: sw6}
+  - {name: n7, team: db, env: prod, place: sw2}
+  - {name: n8, team: shop, env: prod, place: sw4}
+  - {name: n9, team: shop, env: prod, place: sw3}
+  - {name: n10, team: web, env: prod, place: sw5}
+  - {name: n11, team: db, env: test, place: sw1}
+  - {name: n12, team: web, env: prod, place: sw3}
+  - {name: n13, team: web, env: prod, place: sw6}
+  - {name: n14, team: web, env: prod, place: sw3}
+  - {name: n15, team: web, env: prod, place: sw6}
+  - {name: site1, team: web, env: prod, place: nowhere}
+  quorum: []
+  rows:
+  - {labels: [{label: team, values: [db]}], receivers: [db-chat], groupWait: 30, continues: true, groupBy: switch, unless: []}
+  - {labels: [{label: team, values: [db]}], severity: critical, receivers: [db-pager], steps: [{to: [db-oncall], after: 600}, {to: [db-lead], after: 720}], groupBy: "", unless: []}
+  - {labels: [{label: team, values: [web]}], receivers: [web-chat, web-oncall], groupWait: 30, continues: true, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [web]}], severity: critical, receivers: [web-oncall], steps: [{to: [web-oncall], after: 600}, {to: [web-oncall, web-lead], after: 1380, every: 780}], groupWait: 30, groupBy: switch, unless: []}
+  windows: []
+  handover: 1860
+events:
+- DependsOn: {span: 03:00:00, node: n1, upstream: [n3, n2]}
+- DependsOn: {span: 03:00:00, node: n2, upstream: [n1]}
+- DependsOn: {span: 03:00:00, node: n3, upstream: [n2]}
+- ContactMethod: {span: 03:00:00, receiver: db-a-phone}
+- ContactMethod: {span: 03:00:00, receiver: db-a-call, after: 60, every: 600, onlyCritical: true}
+- QuietHours: {span: 03:00:00-03:57:00, person: db-a}
+- ContactMethod: {span: 03:00:00, receiver: db-b-phone}
+- ContactMethod: {span: 03:00:00, receiver: db-b-call, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: db-lead-phone}
+- ContactMethod: {span: 03:00:00, receiver: db-lead-ownpager, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: shop-a-phone, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: shop-a-call, after: 480, every: 360}
+- DeadMethod: {span: 03:00:00-03:46:00, receiver: shop-a-phone}
+- ContactMethod: {span: 03:00:00, receiver: shop-b-phone, every: 600, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: shop-b-call, after: 240, onlyCritical: true}
+- QuietHours: {span: 03:00:00-03:51:00, person: shop-b}
+- DeadMethod: {span: 03:00:00-04:33:00, receiver: shop-b-phone}
+- DeadMethod: {span: 03:00:00-04:33:00, receiver: shop-b-call}
+- ContactMethod: {span: 03:00:00, receiver: shop-lead-phone, every: 420}
+- ContactMethod: {span: 03:00:00, receiver: shop-lead-call, after: 60, every: 480, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: shop-lead-ownpager}
+- ContactMethod: {span: 03:00:00, receiver: web-a-phone}
+- ContactMethod: {span: 03:00:00, receiver: web-a-call, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: web-a-ownpager, onlyCritical: true}
+- QuietHours: {span: 03:00:00-04:05:00, person: web-a}
+- ContactMethod: {span: 03:00:00, receiver: web-b-phone}
+- ContactMethod: {span: 03:00:00, receiver: web-b-call, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: web-b-ownpager}
+- DeadMethod: {span: 03:00:00-03:38:00, receiver: web-b-phone}
+- DeadMethod: {span: 03:00:00-03:38:00, receiver: web-b-call}
+- ContactMethod: {span: 03:00:00, receiver: web-lead-phone}
+- ContactMethod: {span: 03:00:00, receiver: web-lead-call, every: 600, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: web-lead-ownpager, onlyCritical: true}
+- QuietHours: {span: 03:00:00-03:50:00, person: web-lead}
+- ContactMethod: {span: 03:00:00, receiver: ops-a-phone, every: 240}
+- ContactMethod: {span: 03:00:00, receiver: ops-a-call, after: 120, every: 300, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: ops-b-phone}
+- DeadMethod: {span: 03:00:00-04:26:00, receiver: ops-b-phone}
+- ContactMethod: {span: 03:00:00, receiver: manager-phone}
+- ContactMethod: {span: 03:00:00, receiver: manager-call, every: 660, onlyCritical: true}
+- DeadMethod: {span: 03:00:00-03:34:00, receiver: manager-call}
+- DependsOn: {span: 03:00:00, node: site1, upstream: [n1]}
+- Firing: {span: 03:07:36-03:17:56, name: AppServerDown, node: n9, labels: {instance: n9:8004, job: service-8004, severity: critical, team: shop}}
+- Outage: {span: 03:08:26-03:18:04, nodes: [site1]}
+- Takeover: {span: 03:23:13-04:20:13, rota: db-oncall, person: ops-a}
+- Silence: {span: 03:25:47-03:35:36, matchers: [{label: node, values: [n14, n3, n13]}]}
+- QuietHours: {span: 03:26:00-04:21:00, person: ops-a}
+- Outage: {span: 03:26:17-03:42:25, nodes: [n9, n15], prometheus: true}
+- Outage: {span: 03:26:17-03:33:04, nodes: [n14, n3, n13], prometheus: true}
+- QuietHours: {span: 03:27:00-03:50:00, person: shop-lead}
+- LayerFault: {span: 03:27:04-03:28:17, node: n2, layer: PROXY}
+- LayerFault: {span: 03:27:28-03:31:46, node: n3, layer: CACHE}
+- LayerFault: {span: 03:27:41-03:31:44, node: n3, layer: PROBE}
+- LayerFault: {span: 03:28:23-03:32:03, node: n2, layer: PROBE}
+- Firing: {span: 03:28:40-03:33:34, name: QueueStuck, node: n14, labels: {instance: n14:8066, job: service-8066, severity: warning, team: db}}
+- Firing: {span: 03:28:45-03:40:04, name: AppServerDown, node: n14, labels: {instance: n14:8002, job: service-8002, severity: critical, team: web}}
+- QuietHours: {span: 03:29:00-04:30:00, person: shop-a}
+- LayerFault: {span: 03:29:40-03:30:29, node: n2, layer: PROXY}
+- Answer: {span: 03:29:40, choice: 732}
+- Chosen: {span: 03:29:40, receiver: web-a-phone, alert: "nodes_unreachable switch sw6"}
+- Answer: {span: 03:29:53, choice: 365}
+- Chosen: {span: 03:29:53, receiver: web-chat, alert: "component_unhealthy n2/site{depends_on=n1, env=prod, instance=n2:9100, job=node, switch=sw5}"}
+- LostExporter: {span: 03:30:16-03:54:46, node: n5}
+- LostExporter: {span: 03:30:16-03:54:46, node: n11}
+- LostExporter: {span: 03:30:16-03:54:46, node: n2}
+- LostExporter: {span: 03:30:16-03:54:46, node: n10}
+- LostExporter: {span: 03:30:16-03:54:46, node: n6}
+- LostExporter: {span: 03:30:16-03:54:46, node: n7}
+- LayerFault: {span: 03:31:25-03:32:39, node: n2, layer: PROXY}
+- Firing: {span: 03:31:59-03:42:55, name: QueueStuck, node: n15, labels: {instance: n15:8065, job: service-8065, severity: critical, team: web}}
+- LayerFault: {span: 03:33:21-03:34:45, node: n2, layer: PROXY}
+- LayerFault: {span: 03:35:38-03:36:54, node: n2, layer: PROXY}
+- QuietHours: {span: 03:37:00-04:15:00, person: manager}
+- LayerFault: {span: 03:37:43-03:38:59, node: n2, layer: PROXY}
+- Press: {span: 03:39:16, silences: true, choice: 279}
+- Chosen: {span: 03:39:16, receiver: web-b-ownpager, alert: "nodes_down n10 and others"}
+- Outage: {span: 03:39:46-03:54:46, nodes: [n5, n11, n2, n10, n6, n7]}
+- LayerFault: {span: 03:40:22-03:53:50, node: n2, layer: PROXY}
+- LayerFault: {span: 03:41:32-03:54:28, node: n2, layer: DISK}
+- Press: {span: 03:42:04, silences: true, choice: 630}
+- Chosen: {span: 03:42:04, receiver: db-pager, alert: "nodes_down n10 and others"}
+- Takeover: {span: 03:52:45-04:42:45, rota: shop-oncall, person: shop-b}

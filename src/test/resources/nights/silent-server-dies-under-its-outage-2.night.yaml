@@ -1,0 +1,106 @@
+# A silent server dies under its outage.
+seed: 927
+installation:
+  teams: [db, shop, web]
+  nodes:
+  - {name: n10, team: db, env: prod, place: sw3}
+  - {name: n11, team: db, env: prod, place: sw3}
+  - {name: n7, team: db, env: prod, place: sw3}
+  - {name: n16, team: db, env: prod, place: sw6}
+  - {name: n29, team: db, env: prod, place: sw2}
+  - {name: n22, team: db, env: prod, place: sw3}
+  - {name: n26, team: db, env: prod, place: sw6}
+  - {name: n6, team: db, env: prod, place: sw5}
+  - {name: n18, team: web, env: prod, place: sw6}
+  - {name: n25, team: web, env: prod, place: sw6}
+  - {name: n5, team: shop, env: prod, place: sw4}
+  - {name: n27, team: web, env: prod, place: sw3}
+  - {name: n4, team: web, env: prod, place: sw1}
+  - {name: n1, team: web, env: test, place: sw6}
+  - {name: n19, team: shop, env: prod, place: sw4}
+  - {name: n24, team: db, env: test, place: sw6}
+  - {name: n3, team: db, env: prod, place: sw5}
+  - {name: n14, team: web, env: prod, place: sw5}
+  - {name: n20, team: web, env: test, place: sw1}
+  - {name: n21, team: db, env: prod, place: sw6}
+  - {name: n8, team: db, env: prod, place: sw3}
+  - {name: n9, team: web, env: prod, place: sw1}
+  - {name: n23, team: db, env: test, place: sw6}
+  - {name: n31, team: web, env: prod, place: sw5}
+  - {name: n15, team: shop, env: prod, place: sw3}
+  - {name: n17, team: db, env: prod, place: sw2}
+  - {name: n30, team: web, env: prod, place: sw3}
+  - {name: n32, team: shop, env: prod, place: sw4}
+  - {name: n12, team: web, env: prod, place: sw1}
+  - {name: n28, team: shop, env: prod, place: sw2}
+  - {name: n2, team: shop, env: prod, place: sw4}
+  - {name: n13, team: web, env: prod, place: sw1}
+  - {name: site6, team: db, env: prod, place: nowhere}
+  - {name: site5, team: db, env: prod, place: nowhere}
+  - {name: site4, team: db, env: prod, place: nowhere}
+  - {name: site3, team: db, env: prod, place: nowhere}
+  - {name: site2, team: db, env: prod, place: nowhere}
+  - {name: site1, team: db, env: prod, place: nowhere}
+  quorum: []
+  rows:
+  - {labels: [{label: env, values: [test]}], receivers: [], steps: [], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [db]}], hours: 03:45:00-09:40:00, receivers: [db-chat], steps: [], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [db]}], severity: critical, receivers: [db-oncall], steps: [{to: [db-oncall], after: 420}, {to: [db-lead], after: 1140, every: 720}], groupWait: 120, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [shop]}], receivers: [shop-chat, shop-pager], steps: [{to: [shop-oncall], after: 420}, {to: [shop-lead], after: 720, every: 1020}], groupBy: "", unless: []}
+  - {labels: [{label: team, values: [web]}], hours: 03:13:00-03:54:00, receivers: [web-chat], steps: [{to: [web-oncall], after: 480}, {to: [web-lead], after: 960}], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [web]}], receivers: [], steps: [], groupWait: 30, groupBy: "", unless: []}
+  windows: []
+  handover: 5340
+events:
+- DependsOn: {span: 03:00:00, node: n10, upstream: [n16, n11]}
+- DependsOn: {span: 03:00:00, node: n11, upstream: [n11, n16]}
+- DependsOn: {span: 03:00:00, node: n16, upstream: [n16]}
+- LaterCall: {span: 03:00:00, person: db-a, after: 120}
+- LaterCall: {span: 03:00:00, person: db-lead, after: 360}
+- LaterCall: {span: 03:00:00, person: shop-a, after: 120}
+- LaterCall: {span: 03:00:00, person: shop-lead, after: 660}
+- DeadMethod: {span: 03:00:00-03:47:00, receiver: shop-lead-phone}
+- LaterCall: {span: 03:00:00, person: web-a, after: 360}
+- LaterCall: {span: 03:00:00, person: web-b, after: 240}
+- LaterCall: {span: 03:00:00, person: web-lead, after: 180}
+- LaterCall: {span: 03:00:00, person: ops-a, after: 120}
+- LaterCall: {span: 03:00:00, person: manager, after: 360}
+- DeadMethod: {span: 03:00:00-04:22:00, receiver: manager-phone}
+- DependsOn: {span: 03:00:00, node: site6, upstream: [n10]}
+- DependsOn: {span: 03:00:00, node: site5, upstream: [n10]}
+- DependsOn: {span: 03:00:00, node: site4, upstream: [n10]}
+- DependsOn: {span: 03:00:00, node: site3, upstream: [n10]}
+- DependsOn: {span: 03:00:00, node: site2, upstream: [n10]}
+- DependsOn: {span: 03:00:00, node: site1, upstream: [n10]}
+- DeadMethod: {span: 03:04:46-04:36:46, receiver: ops-b-phone}
+- LostExporter: {span: 03:05:03-03:25:45, node: n19}
+- LostExporter: {span: 03:05:03-03:25:45, node: n4}
+- LostExporter: {span: 03:05:03-03:25:45, node: n30}
+- LostExporter: {span: 03:05:03-03:25:45, node: n21}
+- LostExporter: {span: 03:05:03-03:25:45, node: n13}
+- LostExporter: {span: 03:05:03-03:25:45, node: n32}
+- LostExporter: {span: 03:05:03-03:25:45, node: n9}
+- LayerFault: {span: 03:05:21-03:09:24, node: n11, layer: PROXY}
+- Press: {span: 03:06:06, silences: true, choice: 177}
+- Chosen: {span: 03:06:06, receiver: shop-pager, alert: "node_silent n32"}
+- Answer: {span: 03:06:46, choice: 21}
+- Chosen: {span: 03:06:46, receiver: shop-pager, alert: "node_silent n32"}
+- LayerFault: {span: 03:06:55-03:09:50, node: n16, layer: PROXY}
+- LayerFault: {span: 03:07:23-03:09:34, node: n11, layer: PROBE}
+- DeadMethod: {span: 03:07:46-03:41:46, receiver: db-a-phone}
+- DeadMethod: {span: 03:07:46-04:04:46, receiver: db-a-call}
+- Outage: {span: 03:08:45-03:25:48, nodes: [site6, site5, site4, site3, site2, site1]}
+- Outage: {span: 03:13:00-03:15:10, nodes: [n10, n11, n7, n16, n29, n22]}
+- Press: {span: 03:14:03, choice: 915}
+- Chosen: {span: 03:14:03, receiver: shop-chat, alert: "node_silent n19"}
+- OutageResponse: {span: 03:14:20-05:14:20, kind: SILENCE, choice: 588}
+- Chosen: {span: 03:14:20, receiver: shop-pager, alert: "nodes_down n13 and others"}
+- Outage: {span: 03:14:23-03:22:23, nodes: [n6, n18, n25]}
+- Outage: {span: 03:16:45-03:25:45, nodes: [n19, n4, n30]}
+- OutageResponse: {span: 03:17:16, kind: RESOLVE, choice: 173}
+- Chosen: {span: 03:17:16, receiver: slack, alert: "nodes_down n13 and others"}
+- Outage: {span: 03:17:27-03:23:27, nodes: [n10, n11, n7, n16, n29, n22]}
+- Outage: {span: 03:18:07-03:24:07, nodes: [n24, n3, n14]}
+- Press: {span: 03:18:13, choice: 206}
+- Chosen: {span: 03:18:13, receiver: web-chat, alert: "node_failure n4"}
+- Restart: {span: 03:22:09}
