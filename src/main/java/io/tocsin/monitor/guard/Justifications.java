@@ -7,6 +7,7 @@ import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
+import io.tocsin.model.LastWord;
 import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
 import io.tocsin.model.OutageResponse;
@@ -216,14 +217,14 @@ public final class Justifications {
                                 .plus(Incident.ONE_OUTAGE)
                                 .plus(LAST_HEARD))
                 && (!Outage.isAbout(cause.alert()) || response.wave().equals(waveOf(cause)));
-        boolean returns = alert.node() != null
-                && response.nodes().contains(alert.node())
-                && !waveOf(cause).equals(response.wave());
+        // hours or an edit bring an acknowledged server to nobody
+        boolean isTakenOn = alert.node() != null && response.nodes().contains(alert.node());
         Set<String> names = resolve(life, session.concluded().routes(alert.id()));
         return !isNews
-                && (isSameWave || returns)
-                && response.routings().stream()
-                        .anyMatch(known -> known.receivers().containsAll(names));
+                && (isTakenOn
+                        || isSameWave
+                                && response.routings().stream()
+                                        .anyMatch(known -> known.receivers().containsAll(names)));
     }
 
     private boolean isInWave(Life life, Life cause) {
@@ -265,7 +266,24 @@ public final class Justifications {
 
     /** Whether the messages about one alert were planned for the whole route of another, which may be the same. */
     private boolean hasReached(Life speaker, Life life, Instant now) {
-        return route(life, now).stream().allMatch(name -> knows(speaker, name, now));
+        return route(life, now).stream()
+                .allMatch(name -> knows(speaker, name, now) && !isOutOfDate(speaker, life, name, now));
+    }
+
+    /**
+     * Whether no receiver of a name has a critical page as its last word. This can only take a justification away. The teams of a cause may
+     * have responded for it, and their consequences are judged one by one.
+     */
+    private boolean isOutOfDate(Life speaker, Life life, String name, Instant now) {
+        List<String> names = List.of(name, speaker.tracking().paging().people().getOrDefault(name, name));
+        List<LastWord> words = recipients.get().of(speaker.alert(), Severity.CRITICAL, names, now).keySet().stream()
+                .map(receiver -> LastWord.of(speaker, receiver))
+                .filter(Objects::nonNull)
+                .toList();
+        boolean hasTeams = speaker == life && !life.tracking().affected().isEmpty();
+        return !words.isEmpty()
+                && !speaker.tracking().isNormal()
+                && words.stream().noneMatch(word -> word.rings(Severity.CRITICAL) || hasTeams && word.isTaken());
     }
 
     private boolean knows(Life speaker, String name, Instant now) {

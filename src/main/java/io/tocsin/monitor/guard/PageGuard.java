@@ -72,7 +72,9 @@ public final class PageGuard implements AlertFollower {
                 ? life.tracking().group().cover() != null
                 : !life.phase().mayNotify()
                         || life.link().follows()
-                        || life.tracking().heard().stream().allMatch(RowRouting.LOG::equals);
+                        || life.tracking().heard().stream().allMatch(RowRouting.LOG::equals)
+                        || !life.tracking().paging().lastWords().values().stream()
+                                .allMatch(word -> word.rings(Severity.CRITICAL));
     }
 
     /** When {@link #overdue} has to be called next; null while no alert is held back. */

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *   <li>is silenced, inhibited, less severe, or flaps;
  *   <li>lacks one of its receivers or steps, or has it later;
  *   <li>was announced more than five minutes before it began;
- *   <li>is acknowledged by somebody who was not shown it.
+ *   <li>is acknowledged by somebody who was not shown it, or whose route lacks some of its own.
  * </ul>
  *
  * Whichever alert of a chain is announced first leads. So a cause that fires after its site has paged follows that site, and no incident or
@@ -156,7 +156,7 @@ public final class Leaders {
                                 || certain.isHiddenForEverybody(one.alert()))
                 && (isLateCause || routes.includes(path.get(0), life) && routes.includes(leader, life))
                 && (path.stream().noneMatch(Leaders::isAnswered)
-                        || path.stream().anyMatch(one -> responses.covers(one, life)));
+                        || pauses(leader, life) && path.stream().anyMatch(one -> responses.covers(one, life)));
     }
 
     /** Yesterday's page about a disk at 96 % would not wake anybody for today's outage. */
