@@ -198,6 +198,7 @@ final class MonitorParts {
                 affected,
                 groupAgenda,
                 wording,
+                several,
                 routing,
                 paging,
                 suppressions,
@@ -254,8 +255,8 @@ final class MonitorParts {
                 .forEach(alerts::addFollower);
 
         // responses
-        Acknowledgements acknowledgements =
-                new Acknowledgements(alerts, teamResponses, outages, several, groupResponses, suppressor);
+        Acknowledgements acknowledgements = new Acknowledgements(
+                alerts, teamResponses, outages, several, groupResponses, suppressor, notifications::keepsIncidents);
         RequestedEscalations requested = new RequestedEscalations(
                 alerts,
                 session,

@@ -250,6 +250,11 @@ final class AlertUpdate {
         }
     }
 
+    /** Whether it was released before, and has begun another incident then. */
+    boolean hasNewIncident() {
+        return incident.id() != null && incident.id().startsWith(before.alert().id() + ".");
+    }
+
     /** Begins a new incident if the last one went on as that of the cause. */
     void beginIncident() {
         if (incident != null && incident.id() == null) {

@@ -605,8 +605,7 @@ public final class Lifecycle {
     /** The last word of the messages that a cause has taken over is that it has resolved, so whoever has responded is notified again. */
     private static void endAcksWithCause(AlertUpdate update, Suppression before, Cause cause) {
         // a silence may have come between the cause and the release
-        if (!update.hasLostItsMessages()
-                || before.kind() != Suppression.Kind.CONSEQUENCE && update.incident.id() != null) {
+        if (!update.hasLostItsMessages() || before.kind() != Suppression.Kind.CONSEQUENCE && update.hasNewIncident()) {
             return;
         }
         if (update.ack != null) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a response covers another alert than its own, as a pure function. Nobody can take on what they were not shown, except
@@ -79,6 +80,12 @@ public final class ResponseCoverage {
                         && one.wave.equals(response.wave())
                         && response.routings().stream().anyMatch(known -> known.includes(one.routing.get()))
                         && allows(response.matchers(), one.labels.get());
+    }
+
+    /** Whether a server was shown as lost, in either way. */
+    public static boolean lists(Set<ShownAlert> shown, String node) {
+        return node != null
+                && Stream.of(DEAD, SILENT).anyMatch(type -> wasShown(shown, server(type, node, Severity.INFO)));
     }
 
     private static boolean wasShown(Set<ShownAlert> shown, ShownAlert alert) {

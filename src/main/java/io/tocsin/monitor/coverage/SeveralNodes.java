@@ -13,6 +13,7 @@ import io.tocsin.model.FailedNode;
 import io.tocsin.model.Incident;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
+import io.tocsin.model.Mentions;
 import io.tocsin.model.Outage;
 import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Rules;
@@ -93,9 +94,14 @@ public final class SeveralNodes implements AlertFollower {
         return PLACES.contains(alert.alertType());
     }
 
+    /** Whether an alert is about a place or an outage. */
+    public static boolean isAboutSeveral(Alert alert) {
+        return isPlace(alert) || Outage.isAbout(alert);
+    }
+
     /** Whether an alert is about several nodes, and nobody could know of it at an instant. */
     public static boolean firedAfter(Alert alert, Instant at) {
-        return (isPlace(alert) || Outage.isAbout(alert))
+        return isAboutSeveral(alert)
                 && alert.firedAt().truncatedTo(ChronoUnit.MICROS).isAfter(at);
     }
 
@@ -129,8 +135,7 @@ public final class SeveralNodes implements AlertFollower {
 
     /** A cause and the alerts about several nodes above it. A rack may itself be held back by an outage to which somebody has responded. */
     private Stream<Life> severalAbove(Life cause) {
-        return CauseChain.from(cause, alerts::life).members().stream()
-                .filter(one -> isPlace(one.alert()) || Outage.isAbout(one.alert()));
+        return CauseChain.from(cause, alerts::life).members().stream().filter(one -> isAboutSeveral(one.alert()));
     }
 
     private Stream<Life> criticalLosses(Alert outage) {
@@ -289,7 +294,7 @@ public final class SeveralNodes implements AlertFollower {
             boolean isLimited = silence != null
                     && id.equals(OutageResponse.idOfSilence(silence.id()))
                     && !silence.accountMatchers().isEmpty();
-            responses.add(given(id, cause, isLimited ? List.of(silence.accountMatchers()) : List.of(), null));
+            responses.add(given(id, cause, isLimited ? List.of(silence.accountMatchers()) : List.of(), null, null));
         }
         store(cause, responses);
     }
@@ -297,20 +302,19 @@ public final class SeveralNodes implements AlertFollower {
     /**
      * Records for what an acknowledgement was given that a place has just got. Nothing happens for any other alert.
      *
-     * @param shownAt the time of the message to which the person has responded; null if that person has seen the present state
-     * @return whether some consequence may have to be released
+     * @param via the receiver in whose message it was given; null for none
+     * @param shownAt the time of the message to which the person has responded; null for the latest one
      */
-    public boolean acknowledged(String alertId, String by, AccountScope scope, Instant shownAt) {
+    public void acknowledged(String alertId, String by, AccountScope scope, String via, Instant shownAt) {
         Life cause = alerts.life(alertId);
         if (cause == null || !isPlace(cause.alert())) {
-            return false;
+            return;
         }
         List<OutageResponse> responses = new ArrayList<>(cause.tracking().responses());
         responses.replaceAll(one -> one.id().equals(OutageResponse.idOfAck(by))
-                ? given(one.id(), cause, scope.alternatives(), shownAt)
+                ? given(one.id(), cause, scope.alternatives(), via, shownAt)
                 : one);
         store(cause, responses);
-        return shownAt != null;
     }
 
     private void store(Life cause, List<OutageResponse> responses) {
@@ -319,18 +323,59 @@ public final class SeveralNodes implements AlertFollower {
         }
     }
 
-    private OutageResponse given(String id, Life cause, List<List<LabelMatcher>> matchers, Instant shownAt) {
-        Alert place = cause.alert();
-        List<Alert> held = heldBelow(place.id(), shownAt);
-        Set<ShownAlert> shown = held.stream().map(ShownAlert::of).collect(Collectors.toCollection(HashSet::new));
-        Set<OutageResponse.Routing> routings = new HashSet<>(Set.of(routing.apply(place)));
-        held.forEach(one -> routings.add(routing.apply(one)));
-        // its message lists nodes whose own alerts may fire only later
-        String type = place.alertType().equals(UNREACHABLE) ? ResponseCoverage.DEAD : ResponseCoverage.SILENT;
-        session.nodesOf(place).stream()
-                .filter(node -> shownAt == null || hadAlertBy(node, shownAt))
-                .forEach(node -> shown.add(ResponseCoverage.server(type, node, place.severity())));
-        shown.add(ShownAlert.of(place));
+    /** What a message about an alert names or counts at present, if that is about several nodes; otherwise nothing. */
+    public List<ShownAlert> named(Life cause) {
+        Alert alert = cause.alert();
+        if (!isAboutSeveral(alert)) {
+            return List.of();
+        }
+        List<ShownAlert> named = new ArrayList<>(List.of(ShownAlert.of(alert)));
+        // it lists nodes whose own alerts may fire only later
+        String type = alert.alertType().equals(UNREACHABLE) ? ResponseCoverage.DEAD : ResponseCoverage.SILENT;
+        Set<String> nodes = new HashSet<>(session.nodesOf(alert));
+        // an outage knows itself when each of its servers has joined, and how it is lost
+        if (isPlace(alert)) {
+            nodes.forEach(node -> named.add(ResponseCoverage.server(type, node, alert.severity())));
+        }
+        heldBelow(alert.id()).stream()
+                .filter(one -> isPlace(alert)
+                        || one.severity() == Severity.CRITICAL && !(isLoss(one) && nodes.contains(one.node())))
+                .forEach(one -> named.add(ShownAlert.of(one)));
+        return named;
+    }
+
+    /**
+     * What the messages about an alert of several nodes have shown the author of a response. If none is recorded, as for an alert that 0.3.0
+     * has announced, the author counts as having seen its present state.
+     *
+     * @param via the receiver in whose message the response was given; null for none
+     * @param until the time of the last message that counts; null for the latest one
+     */
+    public Set<ShownAlert> shown(Life cause, String via, Instant until) {
+        Mentions mentions = cause.tracking().group().mentions();
+        boolean hasMessage = via != null && mentions.messages().containsKey(via);
+        // a message that the cause has reused stands for its first one
+        Instant first = mentions.named().entrySet().stream()
+                .filter(one -> one.getKey().type().equals(cause.alert().alertType()))
+                .map(Map.Entry::getValue)
+                .min(Instant::compareTo)
+                .orElse(null);
+        if (first == null) {
+            return new HashSet<>(named(cause));
+        }
+        Set<ShownAlert> shown = new HashSet<>(mentions.shown(null, first));
+        shown.addAll(mentions.shown(hasMessage ? via : null, until == null ? Instant.MAX : until));
+        return shown;
+    }
+
+    private OutageResponse given(
+            String id, Life cause, List<List<LabelMatcher>> matchers, String via, Instant shownAt) {
+        Set<ShownAlert> shown = shown(cause, via, shownAt);
+        Set<OutageResponse.Routing> routings = new HashSet<>(Set.of(routing.apply(cause.alert())));
+        heldBelow(cause.alert().id()).stream()
+                .filter(one ->
+                        shown.contains(ShownAlert.of(one)) || isLoss(one) && ResponseCoverage.lists(shown, one.node()))
+                .forEach(one -> routings.add(routing.apply(one)));
         shown.addAll(stillAnswering());
         return new OutageResponse(id, shownAt, Set.of(), waveOf(cause), routings, matchers, shown);
     }
@@ -348,22 +393,8 @@ public final class SeveralNodes implements AlertFollower {
                 .toList();
     }
 
-    private boolean hadAlertBy(String node, Instant at) {
-        return session.alertsAbout(node).stream()
-                .map(alerts::life)
-                .anyMatch(life -> life != null && beganBy(life.alert(), at));
-    }
-
-    private static boolean beganBy(Alert alert, Instant at) {
-        return !alert.since().truncatedTo(ChronoUnit.MICROS).isAfter(at);
-    }
-
-    /**
-     * The alerts that a cause holds back, also through others.
-     *
-     * @param until only those that had begun by then; null for all
-     */
-    public List<Alert> heldBelow(String causeId, Instant until) {
+    /** The alerts that a cause holds back, also through others. */
+    private List<Alert> heldBelow(String causeId) {
         // by their suppressions, as after a restart the rules name some causes again only when readings are back
         Map<String, List<Alert>> byCause = alerts.openLives().stream()
                 .map(Life::alert)
@@ -377,7 +408,7 @@ public final class SeveralNodes implements AlertFollower {
                 next.add(one.id());
             }
         }
-        held.removeIf(one -> until != null && !beganBy(one, until));
+
         return held;
     }
 }

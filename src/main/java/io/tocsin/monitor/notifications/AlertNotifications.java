@@ -14,6 +14,7 @@ import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.causes.SuppressionFinder;
+import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.escalation.PagingReview;
 import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.monitor.likely.GroupAgenda;
@@ -41,6 +42,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Knows when the alerts of one cluster need notifications, and takes them through the {@link NotificationPipeline} at the end of each
@@ -61,6 +63,7 @@ public final class AlertNotifications implements AlertFollower {
     private final Set<String> updatingReceivers;
     private final IncidentTable incidents;
     private final SharedIncidents sharedIncidents;
+    private final BorrowedIncidents borrowed;
     private final NotificationPipeline pipeline;
     private final GroupAgenda groups;
     private final AffectedTeams affected;
@@ -74,6 +77,7 @@ public final class AlertNotifications implements AlertFollower {
             AffectedTeams affected,
             GroupAgenda groups,
             GroupWording wording,
+            SeveralNodes several,
             AlertRouting routing,
             PagingReview paging,
             SuppressionFinder suppressions,
@@ -100,13 +104,15 @@ public final class AlertNotifications implements AlertFollower {
         this.incidents = new IncidentTable(
                 id -> session.concluded().consequences(id), wording::effects, alerts::life, alerts::replaceAndStore);
         this.sharedIncidents = new SharedIncidents(alerts::life, incidentReceivers, restored.open());
+        this.borrowed = new BorrowedIncidents(alerts, session, sharedIncidents, incidentReceivers);
         this.pipeline = new NotificationPipeline(
                 session,
                 delays,
                 affected,
                 alerts::life,
                 groups,
-                wording,
+                life -> Stream.concat(wording.named(life).stream(), several.named(life).stream())
+                        .toList(),
                 incidents,
                 sharedIncidents,
                 incidentReceivers,
@@ -119,7 +125,7 @@ public final class AlertNotifications implements AlertFollower {
 
     /** Plans the notifications of the step that is being built. */
     public void plan(Instant now) {
-        incidents.passOn(cause -> notified(cause, now), incidentReceivers, now);
+        incidents.passOn(cause -> notified(cause, now), borrowed::mayPassOn, incidentReceivers, now);
         List<StepBuilder.ChangedAlert> changed = new ArrayList<>(alerts.step().alerts(alerts::life));
         // what a follower is to say depends on what its leader and its cause have said
         changed.sort(Comparator.comparing(one -> one.life.link().follows()
@@ -205,6 +211,11 @@ public final class AlertNotifications implements AlertFollower {
         return any;
     }
 
+    /** Keeps the incidents open that ended causes had taken from alerts which still fail; returns whether the rules have to fire. */
+    public boolean returnIncidents(Cause cause, Instant now) {
+        return borrowed.giveBack(cause, now);
+    }
+
     private String whyToNotify(Life life, Instant now) {
         AlertChange onlyARevision = new AlertChange(life, List.of(), List.of(), null, true);
         Notices notices =
@@ -261,6 +272,7 @@ public final class AlertNotifications implements AlertFollower {
      */
     @Override
     public Life ending(Life life, Instant now) {
+        borrowed.ending(life.alert());
         Suppression suppression = life.alert().suppression();
         if (suppression == null || suppression.kind() != Suppression.Kind.MAINTENANCE) {
             return life;

@@ -10,9 +10,9 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.Route;
 import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Transition;
+import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.monitor.likely.GroupAgenda;
-import io.tocsin.monitor.likely.GroupWording;
 import io.tocsin.monitor.plan.Addressing;
 import io.tocsin.monitor.plan.AlertChange;
 import io.tocsin.monitor.plan.FollowerNotices;
@@ -45,7 +45,7 @@ final class NotificationPipeline {
     private final AffectedTeams affected;
     private final Function<String, Life> open;
     private final GroupAgenda groups;
-    private final GroupWording wording;
+    private final Function<Life, List<ShownAlert>> named;
     private final IncidentTable incidents;
     private final SharedIncidents sharedIncidents;
     private final MessageGroups messageGroups;
@@ -59,7 +59,7 @@ final class NotificationPipeline {
             AffectedTeams affected,
             Function<String, Life> open,
             GroupAgenda groups,
-            GroupWording wording,
+            Function<Life, List<ShownAlert>> named,
             IncidentTable incidents,
             SharedIncidents sharedIncidents,
             Set<String> incidentReceivers,
@@ -69,7 +69,7 @@ final class NotificationPipeline {
         this.affected = affected;
         this.open = open;
         this.groups = groups;
-        this.wording = wording;
+        this.named = named;
         this.incidents = incidents;
         this.sharedIncidents = sharedIncidents;
         this.messageGroups = new MessageGroups(incidentReceivers, updatingReceivers);
@@ -163,16 +163,16 @@ final class NotificationPipeline {
      * @param hasChanged false if only its route has changed, so that its messages name what those of its last revision did
      */
     private Life mentioning(Life life, List<String> receivers, boolean hasChanged, Instant now) {
-        if (receivers.isEmpty() || life.alert().incident() == null) {
+        if (receivers.isEmpty() || life.alert().incident() == null && !SeveralNodes.isAboutSeveral(life.alert())) {
             return life;
         }
-        List<ShownAlert> named = wording.named(life);
+        List<ShownAlert> others = named.apply(life);
         GroupState state = life.tracking().group();
-        boolean standsForOthers = !named.isEmpty()
+        boolean standsForOthers = !others.isEmpty()
                 || life.link().follows()
                 || life.alert().node() == null && Incident.of(life.alert()).count() > 0;
         return standsForOthers
-                ? life.with(state.with(state.mentions().after(receivers, hasChanged ? named : List.of(), now)))
+                ? life.with(state.with(state.mentions().after(receivers, hasChanged ? others : List.of(), now)))
                 : life;
     }
 

@@ -72,6 +72,7 @@ public final class OutageResponses {
             TrackedOutage outage,
             Life life,
             String by,
+            String via,
             List<List<LabelMatcher>> matchers,
             NodeLosses losses,
             Instant asOf,
@@ -79,7 +80,8 @@ public final class OutageResponses {
         List<OutageResponse> others = new ArrayList<>(outage.responses);
         others.removeIf(one -> one.id().equals(OutageResponse.idOfAck(by)));
         Instant late = asOf.isBefore(now) ? asOf : null;
-        others.add(given(OutageResponse.idOfAck(by), matchers, outage, life, held(life, late), losses, late, now));
+        others.add(
+                given(OutageResponse.idOfAck(by), matchers, outage, life, named(life, via, late), losses, late, now));
         outage.responses = List.copyOf(others);
     }
 
@@ -99,8 +101,8 @@ public final class OutageResponses {
         });
         List<OutageResponse> responses = new ArrayList<>(outage.responses);
         responses.removeIf(one -> standing.remove(one.id()) == null);
-        standing.forEach((id, matchers) ->
-                responses.add(given(id, matchers, outage, life, held(life, silencedAt.get(id)), losses, null, now)));
+        standing.forEach((id, matchers) -> responses.add(
+                given(id, matchers, outage, life, named(life, null, silencedAt.get(id)), losses, null, now)));
         outage.responses = List.copyOf(responses);
     }
 
@@ -137,14 +139,14 @@ public final class OutageResponses {
                 .stream();
     }
 
-    /** What the alert of an outage, which may be null, holds back of all that had begun by an instant; null for now. */
-    private List<Alert> held(Life life, Instant by) {
-        return life == null ? List.of() : several.heldBelow(life.alert().id(), by);
+    /** As {@link SeveralNodes#shown}; nothing if the outage has no alert. */
+    private Set<ShownAlert> named(Life life, String via, Instant until) {
+        return life == null ? Set.of() : several.shown(life, via, until);
     }
 
     /**
      * @param life the open alert of the outage; null if it has none
-     * @param held what that held back when the response was given
+     * @param named what its messages have shown the author
      * @param asOf null for now
      */
     private OutageResponse given(
@@ -152,7 +154,7 @@ public final class OutageResponses {
             List<List<LabelMatcher>> matchers,
             TrackedOutage outage,
             Life life,
-            List<Alert> held,
+            Set<ShownAlert> named,
             NodeLosses losses,
             Instant asOf,
             Instant now) {
@@ -171,12 +173,12 @@ public final class OutageResponses {
                 .collect(Collectors.toSet());
         Instant wave = asOf != null && outage.began.isAfter(asOf) ? null : outage.wave();
         return new OutageResponse(
-                id, asOf, nodes, wave, routings, matchers, shown(nodes, outage, life, held, losses, now));
+                id, asOf, nodes, wave, routings, matchers, shown(nodes, outage, life, named, losses, now));
     }
 
-    /** Its servers at the severity of the whole outage, as its messages give no other, and whatever else it holds back. */
+    /** Its servers at the severity of the whole outage, as its messages give no other, and whatever else they have named. */
     private Set<ShownAlert> shown(
-            Set<String> nodes, TrackedOutage outage, Life life, List<Alert> held, NodeLosses losses, Instant now) {
+            Set<String> nodes, TrackedOutage outage, Life life, Set<ShownAlert> named, NodeLosses losses, Instant now) {
         Severity severity = life == null
                 ? Objects.requireNonNullElse(outage.severity, Severity.CRITICAL)
                 : life.alert().severity();
@@ -186,10 +188,7 @@ public final class OutageResponses {
             String type = outage.answering ? ResponseCoverage.SILENT : ResponseCoverage.DEAD;
             shown.add(loss == null ? ResponseCoverage.server(type, node, severity) : losses.shownAs(loss, severity));
         }
-        held.stream()
-                .filter(one -> !NodeLosses.isLoss(one.alertType()) || !outage.servers.contains(one.node()))
-                .map(ShownAlert::of)
-                .forEach(shown::add);
+        named.stream().filter(one -> !NodeLosses.isLoss(one.type())).forEach(shown::add);
         return shown;
     }
 

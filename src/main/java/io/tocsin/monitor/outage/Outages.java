@@ -201,16 +201,20 @@ public final class Outages implements AlertFollower {
     /**
      * Notes that somebody has acknowledged an alert, for everybody or for a team. Nothing happens unless it is about an outage.
      *
+     * @param via the receiver in whose message that was; null for none
      * @param asOf when the person did so. A server that has joined since leaves the outage, unless it could also have joined afterwards
      */
-    public void acknowledged(Alert alert, String by, AccountScope scope, Instant asOf, Instant now) {
+    public void acknowledged(Alert alert, String by, AccountScope scope, String via, Instant asOf, Instant now) {
         TrackedOutage outage = outageOf(alert);
         if (outage != null) {
-            responses.acknowledged(outage, alertOf(outage), by, scope.alternatives(), losses, asOf, now);
+            responses.acknowledged(outage, alertOf(outage), by, via, scope.alternatives(), losses, asOf, now);
             if (asOf.isBefore(now)) {
                 exclude(outage, responses.uncoveredSince(asOf, outage, alertOf(outage), losses, now));
             }
             outage.reviewBy(now);
+            Life life = alertOf(outage);
+            alerts.replaceAndStore(
+                    new Life(life.alert(), life.tracking().withResponses(outage.responses), life.because()));
         }
     }
 

@@ -99,9 +99,14 @@ public final class IncidentTable {
      * said who is notified of a cause and whether it is a consequence itself.
      *
      * @param notified which receivers that keep incidents are notified of an alert
-     * @param incidentReceivers the names of these receivers
+     * @param mayPassOn whether the incident of a consequence still wakes people
+     * @param incidentReceivers the names of the receivers that keep incidents
      */
-    public void passOn(Function<Alert, Set<String>> notified, Set<String> incidentReceivers, Instant now) {
+    public void passOn(
+            Function<Alert, Set<String>> notified,
+            Predicate<Life> mayPassOn,
+            Set<String> incidentReceivers,
+            Instant now) {
         fired.forEach((consequenceId, directCauseId) -> {
             Life consequence = open.apply(consequenceId);
             Life cause = topOfChain(open.apply(directCauseId), above -> isNew(above, now));
@@ -119,6 +124,7 @@ public final class IncidentTable {
             heard.retainAll(incidentReceivers);
             if (causeId.equals(ofCause.id())
                     && own.id() != null
+                    && mayPassOn.test(consequence)
                     && notified.apply(cause.alert()).containsAll(heard)) {
                 ofCause = ofCause.withId(own.id());
                 own = own.withId(null).with(own.link().sharingIncident(false));

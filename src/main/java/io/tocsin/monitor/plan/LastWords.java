@@ -5,6 +5,7 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.LastWord;
 import io.tocsin.model.Life;
 import io.tocsin.model.Paging;
+import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.oncall.Recipients;
 import java.util.HashMap;
 import java.util.Map;
@@ -60,7 +61,7 @@ public final class LastWords {
         Alert alert = notices.life.alert();
         LastWord before = notices.lastWord(receiver);
         Notice notice = notices.of(receiver);
-        ChangeKind said = notice == null || notice.skipped() != null
+        ChangeKind said = notice == null || notice.occasion() == Occasion.SUPPRESSED
                 ? null
                 : notice.news().kind();
         if (alert.acknowledged() || said == ChangeKind.ACKNOWLEDGED) {

@@ -70,6 +70,7 @@ final class ResponseNotices {
         } else if (alert.escalationPaused()) {
             tellPause();
         }
+        noteReturnedIncident();
         if (isSilenced && !alert.acknowledged() && change.hasRevision) {
             tellSilence();
         }
@@ -85,6 +86,18 @@ final class ResponseNotices {
             receivers.removeIf(one -> audiences.own().receivers().contains(one) || isAwaited(one, team.severity()));
             notices.stopReminders(receivers::contains);
             notices.add(team, receivers, taken(event.detail(), team.team().ack()), Occasion.CHANGE);
+        }
+    }
+
+    /** The outbox has to know this of the alert itself, or its next page would go to the acknowledged incident and wake nobody. */
+    private void noteReturnedIncident() {
+        RouteEvent event = change.event(audiences.own(), RouteEvent.Kind.INCIDENT_RETURNED);
+        for (String receiver : event == null ? Set.<String>of() : incidents) {
+            if (notices.lastWord(receiver) != null) {
+                notices.addInPlaceOfSkipped(
+                        new Notice(receiver, audiences.own(), taken(event.detail(), null), Occasion.SILENCE)
+                                .skipped("the incident is acknowledged with its cause"));
+            }
         }
     }
 

@@ -26,7 +26,9 @@ public record RouteEvent(String team, Kind kind, Set<String> names, String detai
         /** An account of another team has silenced the cause. */
         SILENCED,
         /** The alert has got other labels, and was routed to the names until then. */
-        RELABELLED
+        RELABELLED,
+        /** The alert has got its incident back from a cause that has ended, which leaves the incident acknowledged. */
+        INCIDENT_RETURNED
     }
 
     /** One without names or a person. */

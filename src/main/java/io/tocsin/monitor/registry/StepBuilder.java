@@ -17,6 +17,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Transition;
 import io.tocsin.monitor.escalation.EscalationPlanner;
+import io.tocsin.monitor.escalation.StepProgress;
 import io.tocsin.monitor.plan.RouteEvent;
 import io.tocsin.monitor.plan.UnannouncedEnds;
 import io.tocsin.oncall.Recipients;
@@ -101,6 +102,12 @@ public final class StepBuilder {
     /** By alert that has ended, the names that the rules routed it to until then. */
     private final Map<String, Set<String>> lastRoutes = new HashMap<>();
 
+    /** Where the routes stood before they escalated in this step. */
+    private final Map<RouteId, StepProgress> beforeEscalation = new HashMap<>();
+
+    /** @param team null for the alert's own route */
+    private record RouteId(String alertId, String team) {}
+
     /** The alerts that rules have escalated. */
     private final Set<String> escalatedByRules = new HashSet<>();
 
@@ -147,13 +154,34 @@ public final class StepBuilder {
         return true;
     }
 
-    /** Notes a level that an alert has reached. */
-    public void escalated(String alertId, EscalationPlanner.Level level) {
+    /** Notes a level that an alert is about to reach. */
+    public void escalated(Life life, EscalationPlanner.Level level) {
+        String alertId = life.alert().id();
+        escalatesFrom(
+                alertId,
+                null,
+                new StepProgress(
+                        life.alert().level(),
+                        life.alert().levelSince(),
+                        life.tracking().schedule()));
         escalatedForTeam(alertId, level.rules());
         stepNames.computeIfAbsent(alertId, any -> new HashSet<>()).addAll(level.names());
         if (!level.onlyRows()) {
             escalatedByRules.add(alertId);
         }
+    }
+
+    /** Notes where a route stands that is about to escalate; {@code team} is null for the alert's own route. */
+    public void escalatesFrom(String alertId, String team, StepProgress before) {
+        beforeEscalation.putIfAbsent(new RouteId(alertId, team), before);
+    }
+
+    /**
+     * The progress of a route without the levels of this step. Their notices are planned only when the step ends, so they do not count for a
+     * route that stops before that.
+     */
+    public StepProgress asNotified(String alertId, String team, StepProgress present) {
+        return beforeEscalation.getOrDefault(new RouteId(alertId, team), present);
     }
 
     /** Notes the rules and rows by which a cause has escalated for an affected team. */

@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +41,7 @@ public final class Acknowledgements {
     private final SeveralNodes several;
     private final GroupResponses groups;
     private final AlertSuppressor suppressor;
+    private final Predicate<String> keepsIncidents;
 
     public Acknowledgements(
             AlertRegistry alerts,
@@ -47,13 +49,15 @@ public final class Acknowledgements {
             Outages outages,
             SeveralNodes several,
             GroupResponses groups,
-            AlertSuppressor suppressor) {
+            AlertSuppressor suppressor,
+            Predicate<String> keepsIncidents) {
         this.alerts = alerts;
         this.teamResponses = teamResponses;
         this.outages = outages;
         this.several = several;
         this.groups = groups;
         this.suppressor = suppressor;
+        this.keepsIncidents = keepsIncidents;
     }
 
     /**
@@ -118,15 +122,19 @@ public final class Acknowledgements {
     /** Has what an acknowledgement covers stored with its alert. */
     private void recordCoverage(Life life, Signal.Acknowledge signal, AccountScope scope, Times times, Instant now) {
         Alert alert = life.alert();
-        boolean isPhone = signal.via() != null
-                && WayKind.of(signal.via()).filter(way -> way != WayKind.PUSH).isPresent();
-        Instant message = times.shown != null || !isPhone
+        // an incident stands for its certain consequences, whichever message has named them
+        String via = signal.via() == null || keepsIncidents.test(signal.via()) ? null : signal.via();
+        boolean isLastMessage = via != null
+                && (SeveralNodes.isAboutSeveral(alert)
+                        || WayKind.of(via).filter(way -> way != WayKind.PUSH).isPresent());
+        Instant message = times.shown != null || !isLastMessage
                 ? times.shown
-                : life.tracking().group().mentions().messages().get(signal.via());
+                : life.tracking().group().mentions().messages().get(via);
         // a message that a cause has continued stands for that cause as it was when it fired
         Instant shown = message == null ? times.given : message.isBefore(alert.firedAt()) ? alert.firedAt() : message;
-        outages.acknowledged(alert, signal.by(), scope, shown, now);
-        if (several.acknowledged(alert.id(), signal.by(), scope, shown.isBefore(now) ? shown : null)) {
+        if (SeveralNodes.isAboutSeveral(alert)) {
+            outages.acknowledged(alert, signal.by(), scope, via, shown, now);
+            several.acknowledged(alert.id(), signal.by(), scope, via, shown.isBefore(now) ? shown : null);
             suppressor.coverageChanged(alert.id(), now);
         }
         if (alerts.life(alert.id()).alert().acknowledged()) {

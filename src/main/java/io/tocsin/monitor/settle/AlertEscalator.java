@@ -118,7 +118,7 @@ public final class AlertEscalator {
 
     /** Takes the own route of a firing alert to its next level. */
     public void reach(Life life, EscalationPlanner.Level level, Instant now) {
-        alerts.step().escalated(life.alert().id(), level);
+        alerts.step().escalated(life, level);
         alerts.apply(alerts.decide(life, level.signal(), now), now);
     }
 

@@ -16,6 +16,7 @@ import io.tocsin.monitor.causes.CauseLinks;
 import io.tocsin.monitor.causes.FlappingCauses;
 import io.tocsin.monitor.causes.InhibitionExpiry;
 import io.tocsin.monitor.causes.SuppressionFinder;
+import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.notifications.AlertNotifications;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
@@ -71,6 +72,9 @@ public final class AlertSuppressor implements AlertFollower {
         for (Life life : List.copyOf(alerts.openLives())) {
             if (suppress(life.alert().key(), cause, now)) {
                 escalator.escalate(life.alert().id(), now, false);
+                if (SeveralNodes.isAboutSeveral(life.alert())) {
+                    coverageChanged(life.alert().id(), now);
+                }
             }
         }
         notifications.reportDue(other, now);

@@ -65,6 +65,7 @@ public final class SettleLoop {
             this::updateOutages,
             this::updateGroups,
             this::updateTeams,
+            this::returnIncidents,
             this::findStandIns,
             this::guardPages);
 
@@ -272,7 +273,12 @@ public final class SettleLoop {
         return run.teamRounds <= MAX_TEAM_ROUNDS && affected.update(run.cause, run.now);
     }
 
-    /** Finds stand-ins for people who cannot be reached. It comes late, as it needs all routes of an alert, also those of its teams. */
+    /** Gives the incidents of ended causes back. The alerts must have settled, as one that is released opens a new incident instead. */
+    private boolean returnIncidents(Run run) {
+        return notifications.returnIncidents(run.trigger, run.now);
+    }
+
+    /** Finds stand-ins for people who cannot be reached, and pages that are due. It comes late, as it needs all routes of an alert, also those of its teams. */
     private boolean findStandIns(Run run) {
         return notifications.standIn(run.trigger, run.now);
     }

@@ -83,7 +83,7 @@ public final class AffectedTeams {
             return true;
         }
         Set<String> ids = agenda.takeChanged();
-        Set<String> causes = index.update(ids);
+        Set<String> causes = index.update(ids, alerts.step());
         ids.stream().map(this::pausedCause).filter(Objects::nonNull).forEach(causes::add);
         ids.addAll(causes);
         for (String id : ids) {

@@ -14,7 +14,9 @@ import io.tocsin.model.Sha256;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.escalation.AnswerSource;
 import io.tocsin.monitor.escalation.RowDelays;
+import io.tocsin.monitor.escalation.StepProgress;
 import io.tocsin.monitor.registry.ShownAlerts;
+import io.tocsin.monitor.registry.StepBuilder;
 import io.tocsin.oncall.Recipients;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -76,6 +78,12 @@ public final class ConsequenceIndex {
         final boolean escalatesAtOnce;
 
         final SortedSet<String> consequences = new TreeSet<>();
+
+        /** As it is stored with its cause; null if it is not. */
+        AffectedTeam stored;
+
+        /** The earliest steps that consequences have brought from another cause, until the team has taken them on; otherwise null. */
+        StepProgress inherited;
 
         /** Null while no consequence has a present problem. */
         private String sample;
@@ -146,7 +154,7 @@ public final class ConsequenceIndex {
     }
 
     /** Sorts in alerts that have changed, and returns the causes whose teams have to be looked at. */
-    Set<String> update(Collection<String> alertIds) {
+    Set<String> update(Collection<String> alertIds, StepBuilder step) {
         Set<String> causes = new HashSet<>();
         Deque<String> waiting = new ArrayDeque<>(alertIds);
         while (!waiting.isEmpty()) {
@@ -161,6 +169,10 @@ public final class ConsequenceIndex {
             Team team = after == null ? null : after.team;
             if (before != null && before.team != null && before.team != team) {
                 leave(id, before, causes);
+                if (team != null && team.key.equals(before.team.key)) {
+                    passStepsOn(before, team, step);
+                    causes.add(after.causeId);
+                }
             }
             if (team != null) {
                 team.consequences.add(id);
@@ -173,6 +185,16 @@ public final class ConsequenceIndex {
             }
         }
         return causes;
+    }
+
+    private static void passStepsOn(Place from, Team to, StepBuilder step) {
+        AffectedTeam former = from.team.stored;
+        StepProgress steps = former != null && former.waitsForAnswer()
+                ? step.asNotified(from.causeId, former.key(), StepProgress.of(former))
+                : from.team.inherited;
+        if (steps != null && (to.inherited == null || steps.origin().isBefore(to.inherited.origin()))) {
+            to.inherited = steps;
+        }
     }
 
     private void leave(String id, Place place, Set<String> causes) {

@@ -4,9 +4,7 @@ import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertKey;
 import io.tocsin.model.Cause;
-import io.tocsin.model.Episode;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Schedule;
@@ -22,6 +20,7 @@ import io.tocsin.monitor.escalation.AnswerSource;
 import io.tocsin.monitor.escalation.EscalationPlanner;
 import io.tocsin.monitor.escalation.PagingReview;
 import io.tocsin.monitor.escalation.RowDelays;
+import io.tocsin.monitor.escalation.StepProgress;
 import io.tocsin.monitor.plan.RouteEvent;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.oncall.PersonSettings;
@@ -126,6 +125,7 @@ public final class TeamUpdates {
         private final Set<String> ownLadder;
 
         private final Set<String> ownReceivers;
+        private Schedule ownSchedule;
         private boolean paused;
         private Instant next;
 
@@ -134,6 +134,7 @@ public final class TeamUpdates {
             this.alert = cause.alert();
             this.now = now;
             this.paused = alert.escalationPaused();
+            this.ownSchedule = cause.tracking().schedule();
             cause.tracking().affected().forEach(team -> teams.put(team.key(), team));
             ownReceivers = index.resolve(alert, delays.routes(cause));
             if (cause.tracking().history().flapsAndIsClear()) {
@@ -160,6 +161,7 @@ public final class TeamUpdates {
             boolean announced = cause.phase().mayNotify();
             Set<String> running = new HashSet<>();
             List<AffectedTeam> begun = new ArrayList<>();
+            RunningSteps steps = new RunningSteps(alerts, cause, now);
             for (ConsequenceIndex.Team members : index.teams(alert.id())) {
                 AffectedTeam stored = teams.get(members.key);
                 Life sample = index.sample(
@@ -167,6 +169,9 @@ public final class TeamUpdates {
                 boolean runs = stored != null && stored.running();
                 AffectedTeam.TeamRoute route = route(members, sample.alert(), stored);
                 AffectedTeam before = runs ? stored : predecessor(members.key, route);
+                if (announced && members.inherited != null && route.severity() == alert.severity()) {
+                    ownSchedule = steps.inheriting(ownSchedule, members.inherited);
+                }
                 if (!announced
                         || !isNeeded(members, route)
                         || before == null && sample.tracking().isNormal()) {
@@ -174,7 +179,9 @@ public final class TeamUpdates {
                     tellOfSilence(members, route, stored);
                     continue;
                 }
-                AffectedTeam team = before == null ? begin(members, route) : before.as(members.key, route);
+                AffectedTeam team = steps.inheriting(
+                        before == null ? steps.begin(members, route) : before.as(members.key, route),
+                        members.inherited);
                 if (!runs) {
                     team = withEarlierAck(withSharedRows(team, team.schedule().rows()), stored);
                     begun.add(team);
@@ -184,6 +191,9 @@ public final class TeamUpdates {
                 }
                 running.add(members.key);
                 teams.put(members.key, answered(team));
+            }
+            if (announced || !alert.suppression().isByAlert()) {
+                index.teams(alert.id()).forEach(members -> members.inherited = null);
             }
             teams.replaceAll((key, team) -> running.contains(key) ? team : stopped(team, announced));
             if (!begun.isEmpty()) {
@@ -223,41 +233,11 @@ public final class TeamUpdates {
             tell(team, RouteEvent.Kind.SILENCED, null);
         }
 
-        /**
-         * A critical team whose consequence was only away for a short time goes on with its escalation. It may have had another key, as
-         * when the hours of its row have ended between two returns.
-         */
-        private AffectedTeam begin(ConsequenceIndex.Team members, AffectedTeam.TeamRoute route) {
-            return cause.tracking().affected().stream()
-                    .filter(team -> team.awaitsReturn(now) && route.severity() == Severity.CRITICAL)
-                    .filter(team -> members.consequences.stream()
-                            .anyMatch(
-                                    id -> AlertKey.haveSameKey(id, team.route().consequenceId())))
-                    .max(Comparator.comparing((AffectedTeam team) -> team.key().equals(members.key))
-                            .thenComparing(AffectedTeam::interruptedAt))
-                    .map(team -> team.as(members.key, route))
-                    .orElseGet(() -> takeOver(members.key, route));
-        }
-
-        /**
-         * A new team begins at level 0, unless the cause comes and goes. For example, a RAID has escalated by itself while its node
-         * flapped, and now the node stays down. The team then goes on where the RAID has stopped. Those whom earlier steps have notified of
-         * the RAID are not woken again for the node.
-         */
-        private AffectedTeam takeOver(String key, AffectedTeam.TeamRoute route) {
-            Episode ofCause = cause.tracking().episode();
-            Episode episode = alerts.life(route.consequenceId()).tracking().episode();
-            boolean goesOn = ofCause != null
-                    && ofCause.repeats()
-                    && route.severity() == Severity.CRITICAL
-                    && episode != null
-                    && episode.awaitsReturn(now);
-            if (!goesOn) {
-                return AffectedTeam.begin(key, route, now);
-            }
-            Episode.Interruption kept = episode.interruption();
-            Schedule schedule = kept.schedule().withEscalated(Map.of());
-            return new AffectedTeam(key, route, true, kept.level(), kept.levelSince(), schedule, null, Set.of());
+        /** A team that stops, or goes on under another key, has not taken the steps whose notices were still to be planned. */
+        private AffectedTeam asNotified(AffectedTeam team) {
+            return alerts.step()
+                    .asNotified(alert.id(), team.key(), StepProgress.of(team))
+                    .applyTo(team);
         }
 
         /**
@@ -276,7 +256,7 @@ public final class TeamUpdates {
             if (team.ack() != null || !announced && !waits) {
                 return team.stopped();
             }
-            return team.running() ? team.interrupted(now) : team;
+            return team.running() ? asNotified(team).interrupted(now) : team;
         }
 
         /** Follows {@link SharedCauses}. A pause does not end while the problem of the cause is gone. */
@@ -369,6 +349,7 @@ public final class TeamUpdates {
                     .filter(team ->
                             !team.hasOwnAck() || team.route().receivers().equals(route.receivers()))
                     .min(Comparator.comparing(AffectedTeam::hasOwnAck))
+                    .map(this::asNotified)
                     .orElse(null);
         }
 
@@ -512,6 +493,7 @@ public final class TeamUpdates {
 
         /** A name that another route has escalated to since the team's last level is not notified again. */
         AffectedTeam escalate(AffectedTeam team, EscalationPlanner.Level level) {
+            alerts.step().escalatesFrom(alert.id(), team.key(), StepProgress.of(team));
             Signal.Escalate signal = level.signal();
             Alert sample = alerts.life(team.route().consequenceId()).alert();
             Schedule after = signal.schedule().withEscalated(team.schedule().escalated());
@@ -573,11 +555,18 @@ public final class TeamUpdates {
         }
 
         void store(Cause trigger) {
+            index.teams(alert.id()).forEach(members -> members.stored = teams.get(members.key));
+            Life life = cause;
+            if (!ownSchedule.equals(cause.tracking().schedule())) {
+                life = alerts.preview(cause, new Signal.Reschedule(ownSchedule), now);
+                details.add("its steps count from when an earlier cause has affected the same people");
+            }
             List<AffectedTeam> after = List.copyOf(teams.values());
-            if (!after.equals(cause.tracking().affected())
+            if (life != cause
+                    || !after.equals(cause.tracking().affected())
                     || !TeamAcks.of(after, paused).equals(alert.teamAcks())) {
                 String detail = details.isEmpty() ? null : Text.cut(String.join("; ", details), LONGEST_DETAIL);
-                teamsChanged(cause, new Signal.Teams(after, paused, trigger, detail), now);
+                teamsChanged(life, new Signal.Teams(after, paused, trigger, detail), now);
             }
         }
     }

@@ -4,7 +4,8 @@
  *
  * <ul>
  *   <li>{@link ConsequenceIndex} sorts the consequences of each cause into teams, and {@link AffectedTeams} keeps that up to date.
- *   <li>{@link TeamUpdates} begins, stops and escalates the teams of one cause.
+ *   <li>{@link TeamUpdates} begins, stops and escalates the teams of one cause, and {@link RunningSteps} keeps their times when another
+ *       cause takes over.
  *   <li>{@link TeamResponses} finds the teams that a person responds for, and acknowledges for them.
  *   <li>{@link SharedCauses} decides whether the teams have taken over a cause that belongs to nobody.
  *   <li>{@link AlertRouting} tells where an alert goes, on its own route and for its teams.

@@ -1,0 +1,105 @@
+package io.tocsin.monitor.teams;
+
+import io.tocsin.model.AffectedTeam;
+import io.tocsin.model.AlertKey;
+import io.tocsin.model.Episode;
+import io.tocsin.model.Life;
+import io.tocsin.model.Schedule;
+import io.tocsin.model.Severity;
+import io.tocsin.monitor.escalation.StepProgress;
+import io.tocsin.monitor.registry.AlertRegistry;
+import java.time.Instant;
+import java.util.Comparator;
+
+/**
+ * Keeps the times of a team's steps when another alert begins to speak for its consequences. Suppose that a switch fails at 03:00, a team
+ * behind it has {@code boss after 5m}, and an outage takes the switch in at 03:04. The boss is still notified at 03:05. A team that begins
+ * goes on from the first of these:
+ *
+ * <ol>
+ *   <li>itself, if its critical consequence was only away for a short time;
+ *   <li>the team that its consequences had under another cause;
+ *   <li>a critical consequence that has escalated by itself until now.
+ * </ol>
+ *
+ * Those whom the earlier steps have notified are not woken again for the new cause. So if the last of these steps is more than
+ * {@link Episode#LONGEST_GAP} ago, the team starts at level 0: yesterday's call about a disk does not stand for today's outage.
+ */
+record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
+
+    /** A team that has not been running under this cause. It may have had another key, as when hours have ended between two returns. */
+    AffectedTeam begin(ConsequenceIndex.Team members, AffectedTeam.TeamRoute route) {
+        return cause.tracking().affected().stream()
+                .filter(team -> team.awaitsReturn(now) && route.severity() == Severity.CRITICAL)
+                .filter(team -> members.consequences.stream()
+                        .anyMatch(id -> AlertKey.haveSameKey(id, team.route().consequenceId())))
+                .max(Comparator.comparing((AffectedTeam team) -> team.key().equals(members.key))
+                        .thenComparing(AffectedTeam::interruptedAt))
+                .map(team -> team.as(members.key, route))
+                .orElseGet(() -> {
+                    AffectedTeam team = AffectedTeam.begin(members.key, route, now);
+                    return members.inherited == null && route.severity() == Severity.CRITICAL
+                            ? afterOwnSteps(team, members)
+                            : team;
+                });
+    }
+
+    /** A team with the times that consequences have brought from another cause, if those began first. */
+    AffectedTeam inheriting(AffectedTeam team, StepProgress inherited) {
+        boolean isEarlier = inherited != null
+                && team.ack() == null
+                && team.level() <= inherited.level()
+                && !inherited.origin().isAfter(StepProgress.of(team).origin());
+        return isEarlier && isRecent(inherited) ? goingOn(team, inherited) : team;
+    }
+
+    /** The schedule of the cause itself, in which the rows that it shares with such consequences count from when those began. */
+    Schedule inheriting(Schedule own, StepProgress inherited) {
+        return own.withRows(own.rows().stream()
+                .map(row -> {
+                    Schedule.Row earlier = inherited.schedule().row(row.key());
+                    return earlier != null
+                                    && isRecent(inherited)
+                                    && !row.waits()
+                                    && !earlier.waits()
+                                    && row.doneMillis() == Schedule.Row.NOTHING_DONE
+                                    && earlier.since().isBefore(row.since())
+                            ? earlier
+                            : row;
+                })
+                .toList());
+    }
+
+    private AffectedTeam afterOwnSteps(AffectedTeam team, ConsequenceIndex.Team members) {
+        boolean comesAndGoes =
+                cause.tracking().episode() != null && cause.tracking().episode().repeats();
+        boolean hasRun = cause.tracking().affected().stream()
+                .anyMatch(other -> other.key().equals(team.key()));
+        return members.consequences.stream()
+                .map(this::interruptedSteps)
+                .filter(steps -> steps != null && (comesAndGoes || !hasRun && isRecent(steps)))
+                .min(Comparator.comparing(StepProgress::origin))
+                .map(steps -> goingOn(team, steps))
+                .orElse(team);
+    }
+
+    /** Null if the consequence has not escalated by itself lately. */
+    private StepProgress interruptedSteps(String consequenceId) {
+        Episode episode = alerts.life(consequenceId).tracking().episode();
+        if (episode == null || !episode.awaitsReturn(now)) {
+            return null;
+        }
+        Episode.Interruption kept = episode.interruption();
+        return alerts.step()
+                .asNotified(consequenceId, null, new StepProgress(kept.level(), kept.levelSince(), kept.schedule()));
+    }
+
+    private boolean isRecent(StepProgress steps) {
+        return steps.level() == 0 || Episode.isWithinGap(steps.levelSince(), now);
+    }
+
+    private static AffectedTeam goingOn(AffectedTeam team, StepProgress steps) {
+        return steps.applyTo(team)
+                .with(steps.schedule().withEscalated(team.schedule().escalated()));
+    }
+}
