@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # add.sh CHECKOUT VERSION URL: has a released version write VERSION.zip, and adds its names to names.txt.
-#   CHECKOUT  the source of that version, with target/tocsin.jar and target/classes
+#   CHECKOUT  the source of that version, with tocsin.jar, tocsin-bench.jar and classes in target
 #   URL       an empty database, such as postgresql://postgres@127.0.0.1:5432/released
 # Needs what record.sh and store.py need, and five minutes.
 set -euo pipefail

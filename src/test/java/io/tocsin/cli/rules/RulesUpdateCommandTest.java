@@ -44,11 +44,16 @@ class RulesUpdateCommandTest {
         installNewRunbooks();
     }
 
-    /** An update adds a runbook that no release has had, which would count among the files of each case. */
-    private void installNewRunbooks() throws IOException {
-        Set<String> released = ShippedFiles.released().stream()
+    private static Set<String> filesUpToVersion020() {
+        return ShippedFiles.released().stream()
+                .takeWhile(line -> !line.startsWith("3c06af78 "))
                 .map(line -> line.split(" ", 3)[2])
                 .collect(Collectors.toSet());
+    }
+
+    /** An update adds a runbook that came after 0.2.0, which would count among the files of each case. */
+    private void installNewRunbooks() throws IOException {
+        Set<String> released = filesUpToVersion020();
         try (Stream<Path> files = Files.walk(Path.of("docs/runbooks"))) {
             for (Path file : files.filter(one -> Files.isRegularFile(one) && !released.contains(one.toString()))
                     .toList()) {
@@ -66,18 +71,16 @@ class RulesUpdateCommandTest {
         }
     }
 
-    /** The present rule on disks proves this release, so that all that is missing counts as deleted. */
+    /** The present files prove at least 0.2.0, so that all that is missing of that release counts as deleted. */
     private void installOldCpuRule() throws IOException {
         copy(Path.of("rules"), "trend/disk_full", "routing/log");
         copy(Releases.rules("a869089e"), "threshold/cpu");
         recordNewRulesAsDeleted();
     }
 
-    /** An update would otherwise add the rule files that no release has had, which would count among the files of each case. */
+    /** An update would otherwise add the rule files that came after 0.2.0, which would count among the files of each case. */
     private void recordNewRulesAsDeleted() throws IOException {
-        Set<String> released = ShippedFiles.released().stream()
-                .map(line -> line.split(" ", 3)[2])
-                .collect(Collectors.toSet());
+        Set<String> released = filesUpToVersion020();
         try (Stream<Path> files = Files.walk(Path.of("rules"))) {
             String anyHash = "1".repeat(16) + " ";
             Files.write(

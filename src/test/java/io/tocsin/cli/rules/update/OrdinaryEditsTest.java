@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Eight edits that sites commonly make, in the folders of two releases. However much the defaults have been rewritten since, none may
+ * Eight edits that sites commonly make, in the folders of three releases. However much the defaults have been rewritten since, none may
  * be lost and at most one may conflict. If this fails after a change of the defaults, such sites could not take that change.
  */
 class OrdinaryEditsTest {
@@ -66,7 +66,7 @@ class OrdinaryEditsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9ca00f9b, etcd_elections", "cb3304dc, etcd_writes_refused"})
+    @CsvSource({"9ca00f9b, etcd_elections", "cb3304dc, etcd_writes_refused", "3c06af78, etcd_writes_refused"})
     void planKeepsThemAndTakesAllOurOtherChanges(String release, String deletedRow) throws Exception {
         ReleasedFolder site = edited(release, deletedRow);
         UpdatePlan plan = site.plan();
@@ -106,6 +106,12 @@ class OrdinaryEditsTest {
 
     @Test
     @Slow
+    void commandUpdatesTheFolderOfVersion030() throws Exception {
+        update("3c06af78", "etcd_writes_refused");
+    }
+
+    @Test
+    @Release
     void commandUpdatesTheFolderOfVersion020() throws Exception {
         update("cb3304dc", "etcd_writes_refused");
     }
