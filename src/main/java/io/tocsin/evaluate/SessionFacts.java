@@ -444,13 +444,13 @@ final class SessionFacts {
             if (series.get(relabelled.key()) != null) {
                 return;
             }
-            windows.rename(key, relabelled);
             trends.rename(key, one, relabelled);
             formerSeries.remove(key);
             if (one != null) {
                 series.rename(one, relabelled.key());
             }
         }
+        windows.relabel(key, relabelled);
         if (one != null) {
             readings.delete(one);
             one.changeHead(head -> relabelled.head());

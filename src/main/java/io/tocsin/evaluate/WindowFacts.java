@@ -470,8 +470,12 @@ final class WindowFacts {
                 .toList();
     }
 
-    /** Continues the windows of a series under the key of a reading. It stays in its totals until its next reading. */
-    void rename(String key, Reading renamed) {
+    /**
+     * Continues the windows of a series with the key and labels of a reading. The key may be the same, as a label such as {@code team}
+     * only describes a computed metric. The series stays in its totals until its next reading.
+     */
+    void relabel(String key, Reading renamed) {
+        boolean sameKey = key.equals(renamed.key());
         for (NamedMetric metric : byMetric.values()) {
             Course course = metric.courses().get(key);
             if (course != null && metric.courses().putIfAbsent(renamed.key(), course) == null) {
@@ -482,8 +486,8 @@ final class WindowFacts {
         }
         for (Tallies tallies : bySpec.values()) {
             Tally tally = tallies.spec.total() ? null : tallies.byId.get(key);
-            if (tally != null && tallies.byId.putIfAbsent(renamed.key(), tally) == null) {
-                tallies.byId.remove(key);
+            if (tally != null && (sameKey || !tallies.byId.containsKey(renamed.key()))) {
+                tallies.byId.put(renamed.key(), tallies.byId.remove(key));
                 tally.about = tallies.about(renamed);
                 if (tally.handle != null) {
                     session.delete(tally.handle);

@@ -33,6 +33,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The default alerts, on the pages of the drills. {@code -Dtocsin.drills=redis} plays only the files whose names have that in them. */
 class SavedPagesTest {
+    /** The cases that have failed once, which are in every sample. */
+    private static final Set<String> REGRESSIONS = Set.of("redis/password.pages RELABELLED");
+
     private static RuleSet rules;
 
     /** The same for all cases, so that those with the same jobs share their configuration. */
@@ -57,7 +60,8 @@ class SavedPagesTest {
 
     /** Each file has its turn at one way, so that a sample has all files and all ways. */
     private static boolean isSample(SavedPages pages, Playback.Way way) {
-        return Math.floorMod(pages.toString().hashCode(), Playback.Way.values().length) == way.ordinal();
+        return REGRESSIONS.contains(pages + " " + way)
+                || Math.floorMod(pages.toString().hashCode(), Playback.Way.values().length) == way.ordinal();
     }
 
     private static Stream<Arguments> cases(boolean sample) throws IOException {
