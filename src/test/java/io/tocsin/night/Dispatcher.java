@@ -71,11 +71,11 @@ final class Dispatcher {
                 return;
             }
             Notification one = due.get(0);
-            if (night.refuses(receiver, Span.second(now)) && simulated.needs(one)) {
+            if (night.refuses(receiver, night.second(now)) && simulated.needs(one)) {
                 refuse(one, now);
                 continue;
             }
-            Event.SlowReceiver slow = night.slowness(receiver, Span.second(now));
+            Event.SlowReceiver slow = night.slowness(receiver, night.second(now));
             if (slow == null || !simulated.needs(one)) {
                 carryOut(one, now);
             } else {
@@ -126,7 +126,7 @@ final class Dispatcher {
             transcript
                     .reportedFailing
                     .computeIfAbsent(receiver, any -> new TreeMap<>())
-                    .put(Span.second(now), fails);
+                    .put(night.second(now), fails);
         }
     }
 
@@ -149,6 +149,6 @@ final class Dispatcher {
     private Transcript.Message message(Notification one, Instant now, String thread, boolean shown) {
         Transcript.History alert = transcript.alerts.get(one.alertId());
         return new Transcript.Message(
-                Span.second(now), Span.second(one.createdAt()), receiver, alert, one, thread, shown);
+                night.second(now), night.second(one.createdAt()), receiver, alert, one, thread, shown);
     }
 }

@@ -131,12 +131,17 @@ sealed interface Event {
      */
     record Reload(Span span, List<Row> rows, String renamed) implements Event {}
 
+    /** All night, timers fire up to a second late, and what is due when readings arrive is committed in one step with them. */
+    record LateClock(Span span, int millis) implements Event {}
+
     /** The default rules are those of an earlier release. */
     record ReleasedRules(Span span, String release) implements Event {}
 
     /**
      * The response of this second is to a message that a receiver has got about an alert, whatever its {@code choice} says. A kept
      * night so tells the same story when the product sends more messages or fewer.
+     *
+     * @param alert null for any
      */
     record Chosen(Span span, String receiver, String alert) implements Event {}
 

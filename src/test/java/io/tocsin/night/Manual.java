@@ -599,7 +599,7 @@ final class Manual {
                             && !one.receiver().equals("log")
                             && !Chains.isAboutALabel(one.alert()))
                     .map(one -> {
-                        int at = Span.second(one.createdAt());
+                        int at = night.second(one.createdAt());
                         String thread = Installation.isPager(one.receiver())
                                 ? one.alert().incidentId()
                                 : one.alertId();

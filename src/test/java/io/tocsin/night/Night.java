@@ -1,5 +1,7 @@
 package io.tocsin.night;
 
+import java.time.Instant;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -119,6 +121,18 @@ record Night(long seed, Installation installation, List<Event> events) {
             }
         }
         return !isDead(node, at);
+    }
+
+    /** How late timers fire. */
+    Duration lateness() {
+        return Duration.ofMillis(all(Event.LateClock.class).stream()
+                .mapToInt(Event.LateClock::millis)
+                .sum());
+    }
+
+    /** When something was planned or sent. A late timer counts for the second for which it was set. */
+    int second(Instant instant) {
+        return Span.second(instant.minus(lateness()));
     }
 
     boolean repeatsAlerts() {

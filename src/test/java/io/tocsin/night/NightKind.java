@@ -1,11 +1,14 @@
 package io.tocsin.night;
 
+import io.tocsin.Releases;
+import java.util.List;
 import java.util.Locale;
+import java.util.SplittableRandom;
 import java.util.function.LongFunction;
 
 /** The generators of nights. The comment of each one says what it adds to the plain night. */
 enum NightKind {
-    MIXED(NightKind::mixed),
+    MIXED(seed -> varied(mixed(seed))),
     PLAIN(NightGenerator::night),
     OUTAGES(NightGenerator::nightWithOutage),
     MIXTURES(Mixtures::night),
@@ -17,7 +20,13 @@ enum NightKind {
     CHAINS(Chains::night),
     DAYS_OFF(DaysOff::night),
     HAND_BACKS(HandBacks::night),
-    SLOW_RECEIVERS(SlowReceivers::night);
+    SLOW_RECEIVERS(SlowReceivers::night),
+    SECOND_MORNINGS(SecondMornings::night),
+    LATE_CLOCK(seed -> withLateClock(mixed(seed))),
+    /** The rules of 0.2.0 and of each later release take turns. */
+    RELEASED_RULES(seed -> withReleasedRules(mixed(seed))),
+    /** The rules before 0.2.0 know no chains. */
+    EARLY_RULES(seed -> withRules(NightGenerator.night(seed), seed % 2 == 0 ? "ccae0988" : "bcbc7798"));
 
     private final LongFunction<Night> generator;
 
@@ -45,5 +54,25 @@ enum NightKind {
             case 9 -> seed % 20 == 9 ? SlowReceivers.night(seed) : PhoneTroubles.night(seed);
             default -> seed % 20 == 5 ? RespondedOutages.night(seed) : Preferences.night(seed);
         };
+    }
+
+    private static Night varied(Night plain) {
+        SplittableRandom random = new SplittableRandom(Long.rotateLeft(plain.seed(), 47));
+        Night night = random.nextInt(5) == 0 ? SecondMornings.addTo(plain) : plain;
+        return random.nextInt(5) == 0 ? withLateClock(night) : night;
+    }
+
+    private static Night withLateClock(Night night) {
+        return night.with(
+                List.of(new Event.LateClock(new Span(0, 0), new SplittableRandom(night.seed()).nextInt(1, 1000))));
+    }
+
+    private static Night withReleasedRules(Night night) {
+        List<String> releases = Releases.ALL.subList(Releases.ALL.indexOf("0.2.0"), Releases.ALL.size());
+        return withRules(night, releases.get(Math.floorMod(night.seed() / 20, releases.size())));
+    }
+
+    private static Night withRules(Night night, String release) {
+        return night.with(List.of(new Event.ReleasedRules(new Span(0, 0), release)));
     }
 }

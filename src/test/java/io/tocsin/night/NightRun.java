@@ -34,6 +34,7 @@ import java.util.TreeSet;
 final class NightRun {
     private final Night night;
     private final RuleSet rules;
+    private final Duration lateness;
     private final Scrapes scrapes;
     private final ProductSettings settings;
     private final ClusterSimulator simulator;
@@ -57,6 +58,7 @@ final class NightRun {
     private NightRun(Night night, RuleSet rules) {
         this.night = night;
         this.rules = rules;
+        this.lateness = night.lateness();
         this.scrapes = new Scrapes(night);
         this.settings = new ProductSettings(night);
         this.simulator = new ClusterSimulator(withTable(night.installation().rows(), 0));
@@ -97,8 +99,8 @@ final class NightRun {
         commit();
         while (!agenda.isEmpty()) {
             Instant due = nextDue();
-            if (due != null && !due.isAfter(Span.instant(agenda.first()))) {
-                advance(due);
+            if (due != null && !due.plus(lateness).isAfter(Span.instant(agenda.first()))) {
+                advance(due.plus(lateness));
             } else {
                 act(agenda.pollFirst());
             }
@@ -123,8 +125,11 @@ final class NightRun {
     }
 
     private void act(int at) {
-        advance(Span.instant(at));
-        send(fullScrapes.contains(at) ? scrapes.everything(at) : scrapes.changes(at), at);
+        List<JsonObject> readings = fullScrapes.contains(at) ? scrapes.everything(at) : scrapes.changes(at);
+        if (lateness.isZero() || readings.isEmpty()) {
+            advance(Span.instant(at));
+        }
+        send(readings, at);
         if (afterRepairs.contains(at) && !fullScrapes.contains(at)) {
             send(scrapes.failing(at), at);
         }

@@ -2,7 +2,6 @@ package io.tocsin.night;
 
 import io.tocsin.Release;
 import io.tocsin.Slow;
-import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -10,7 +9,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays generated nights. {@link PlayNights} plays any other seeds, and {@link KeptNightsTest} the nights that have failed once. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -48,20 +46,13 @@ class NightsTest {
             OUTAGES,           100
             RESPONDED_OUTAGES, 100
             SLOW_RECEIVERS,    100
+            SECOND_MORNINGS,   200
+            LATE_CLOCK,        100
+            RELEASED_RULES,    200
+            EARLY_RULES,       200
             """)
     void everyNightKeepsTheInvariants(NightKind kind, int nights) {
         play(kind, 1, nights);
-    }
-
-    @Release
-    @ParameterizedTest(name = "{0}")
-    @ValueSource(strings = {"ccae0988", "bcbc7798"})
-    void soDoesItWithTheRulesOfAnEarlyRelease(String release) {
-        List<Event> rules = List.of(new Event.ReleasedRules(new Span(0, 0), release));
-        for (long seed = 1; seed <= 150; seed++) {
-            FailureReport.assertPasses(
-                    SIMULATION, release + "-" + seed, NightGenerator.night(seed).with(rules));
-        }
     }
 
     private static void play(NightKind kind, long first, int nights) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import picocli.CommandLine;
@@ -16,7 +17,8 @@ final class PlayNights implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "NIGHTS",
-            description = "A seed, a range such as 1-500, a file or a folder.")
+            description =
+                    "A seed, a range such as 1-500, a file, a folder, the histories of a small site such as hours:4, or one such as hours.disk-ack.")
     private List<String> nights;
 
     @Option(names = "--kind", description = "The generator for seeds: ${COMPLETION-CANDIDATES}.")
@@ -58,6 +60,15 @@ final class PlayNights implements Callable<Integer> {
                     String[] ends = some.split("-");
                     LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]))
                             .forEach(seed -> play(kind.nameOf(seed), kind.night(seed)));
+                } else if (some.matches("\\w+:\\d")) {
+                    String[] parts = some.split(":");
+                    site(parts[0]).nights(Integer.parseInt(parts[1])).forEach(this::play);
+                } else if (some.matches("\\w+\\.[\\w-]+")) {
+                    play(
+                            some,
+                            site(some.split("\\.")[0])
+                                    .nights(some.split("-").length)
+                                    .get(some));
                 } else {
                     NightFile.below(Path.of(some)).forEach(file -> play(NightFile.name(file), NightFile.read(file)));
                 }
@@ -65,6 +76,10 @@ final class PlayNights implements Callable<Integer> {
         }
         System.out.printf("%d nights played, %d failed%n", played, failed);
         return failed == 0 ? 0 : 1;
+    }
+
+    private static SmallSite site(String name) {
+        return SmallSite.valueOf(name.toUpperCase(Locale.ROOT));
     }
 
     private void play(String name, Night night) {

@@ -92,7 +92,7 @@ final class PreferencesHold implements Invariant {
                     .filter(one -> episode.stream()
                             .anyMatch(alert ->
                                     alert != message.alert() && alert.first.id().equals(one.alertId())))
-                    .mapToInt(one -> Span.second(one.createdAt()))
+                    .mapToInt(one -> manual.night.second(one.createdAt()))
                     .reduce(message.decidedAt(), Math::min);
         }
 
@@ -100,7 +100,7 @@ final class PreferencesHold implements Invariant {
             return manual.transcript.planned.stream()
                     .noneMatch(one -> one.receiver().equals(message.receiver())
                             && one.alertId().equals(message.sent().alertId())
-                            && Span.second(one.createdAt()) <= message.decidedAt()
+                            && manual.night.second(one.createdAt()) <= message.decidedAt()
                             && one.revision() != message.sent().revision());
         }
 

@@ -83,7 +83,8 @@ final class Responders {
 
     private Message choose(List<Message> calls, int choice, int at) {
         List<Message> named = calls.stream()
-                .filter(one -> night.events().contains(chosen(one, at)))
+                .filter(one -> night.events().contains(chosen(one, at))
+                        || night.events().contains(new Event.Chosen(new Span(at, at), one.receiver(), null)))
                 .toList();
         List<Message> among = named.isEmpty() ? calls : named;
         Message usual = calls.get(choice % calls.size());

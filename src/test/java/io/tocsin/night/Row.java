@@ -87,6 +87,10 @@ record Row(
                 labels, severity, hours, receivers, steps, groupWait, continues, delay, groupBy, exceptions, other);
     }
 
+    Row during(Span other) {
+        return new Row(labels, severity, other, receivers, steps, groupWait, continues, delay, groupBy, unless, zone);
+    }
+
     /** The text of a table. */
     static String table(List<Row> rows) {
         return rows.stream()

@@ -100,7 +100,8 @@ final class Shrinker {
         }
         for (int i = 0; i < all.nodes().size(); i++) {
             Installation.Node node = all.nodes().get(i);
-            if (!events.contains(node.name()) && !all.quorum().contains(node.name())) {
+            if (!List.of(events.split("\\W+")).contains(node.name())
+                    && !all.quorum().contains(node.name())) {
                 smaller.add(with(all, without(all.nodes(), i), all.quorum(), all.rows(), all.windows()));
             } else if (node.appTeam() != null) {
                 Installation.Node plain =

@@ -83,8 +83,8 @@ final class SomebodyIsReached implements Invariant {
             if (call.state() != NotificationState.PENDING || !call.receiver().endsWith("-call")) {
                 return Stream.empty();
             }
-            int due = Span.second(call.nextAttemptAt());
-            Span wait = new Span(Span.second(call.createdAt()), due + PATIENCE);
+            int due = manual.night.second(call.nextAttemptAt());
+            Span wait = new Span(manual.night.second(call.createdAt()), due + PATIENCE);
             String former = Installation.person(call.receiver());
             String rota = manual.rotaOf(former).orElse(null);
             History alert = problem.waiting(manual, manual.transcript.alerts.get(call.alertId()), wait);

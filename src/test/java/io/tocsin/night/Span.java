@@ -47,6 +47,11 @@ record Span(int from, int until) {
         return new Span(from + shift, until + shift);
     }
 
+    /** The daily hours that leave out only this span. */
+    Span restOfTheDay() {
+        return new Span(until, from + DAY);
+    }
+
     int length() {
         return until - from;
     }
