@@ -1,6 +1,7 @@
 package io.tocsin.evaluate.routes;
 
 import io.tocsin.model.Alert;
+import io.tocsin.model.Episode;
 import io.tocsin.model.Schedule;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,6 +52,23 @@ public final class RowSchedules {
     public Schedule follow(Schedule before, Alert alert, List<RowTarget> targets, boolean normal, Instant now) {
         Schedule after = withRows(before, alert, targets, normal, now);
         return normal ? after : after.afterDelays(now);
+    }
+
+    /**
+     * An interrupted schedule that goes on; the same object unless the hours of a row have ended and begun again while its problem was away.
+     * That row counts from their beginning.
+     */
+    public Schedule afterGap(Schedule schedule, Alert alert, Instant now) {
+        List<Schedule.Row> rows = new ArrayList<>(schedule.rows());
+        rows.replaceAll(row -> {
+            Instant from = Collections.max(List.of(row.since(), now.minus(Episode.LONGEST_GAP)));
+            Instant applies = holdsSince(
+                    alert, some -> some.stream().anyMatch(one -> one.key().equals(row.key())), from, now);
+            return applies.isAfter(from) && !row.waits()
+                    ? new Schedule.Row(row.key(), row.names(), applies, Schedule.Row.NOTHING_DONE, Set.of())
+                    : row;
+        });
+        return rows.equals(schedule.rows()) ? schedule : schedule.withRows(rows);
     }
 
     private Schedule withRows(Schedule before, Alert alert, List<RowTarget> targets, boolean normal, Instant now) {

@@ -155,6 +155,9 @@ public final class EscalationPlanner {
     public Schedule follow(Life life, Instant now) {
         Progress own = of(life);
         Schedule after = follow(own, now);
+        if (after == own.schedule && life.resumedAt(now)) {
+            return afterGap(after, own.alert, now);
+        }
         if (after == own.schedule || life.tracking().affected().isEmpty()) {
             return after;
         }
@@ -175,6 +178,11 @@ public final class EscalationPlanner {
                                 own.rows,
                                 own.normal,
                                 now);
+    }
+
+    /** As {@link RowSchedules#afterGap}. */
+    public Schedule afterGap(Schedule schedule, Alert alert, Instant now) {
+        return rowSchedules().afterGap(schedule, alert, now);
     }
 
     private RowSchedules rowSchedules() {

@@ -42,7 +42,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Knows when the alerts of one cluster need notifications, and takes them through the {@link NotificationPipeline} at the end of each
@@ -111,8 +110,8 @@ public final class AlertNotifications implements AlertFollower {
                 affected,
                 alerts::life,
                 groups,
-                life -> Stream.concat(wording.named(life).stream(), several.named(life).stream())
-                        .toList(),
+                wording,
+                several,
                 incidents,
                 sharedIncidents,
                 incidentReceivers,

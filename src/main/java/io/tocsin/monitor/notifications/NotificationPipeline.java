@@ -13,6 +13,7 @@ import io.tocsin.model.Transition;
 import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.monitor.likely.GroupAgenda;
+import io.tocsin.monitor.likely.GroupWording;
 import io.tocsin.monitor.plan.Addressing;
 import io.tocsin.monitor.plan.AlertChange;
 import io.tocsin.monitor.plan.FollowerNotices;
@@ -28,6 +29,7 @@ import io.tocsin.monitor.registry.StepBuilder;
 import io.tocsin.monitor.teams.AffectedTeams;
 import io.tocsin.oncall.Recipients;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -45,7 +47,8 @@ final class NotificationPipeline {
     private final AffectedTeams affected;
     private final Function<String, Life> open;
     private final GroupAgenda groups;
-    private final Function<Life, List<ShownAlert>> named;
+    private final GroupWording wording;
+    private final SeveralNodes several;
     private final IncidentTable incidents;
     private final SharedIncidents sharedIncidents;
     private final MessageGroups messageGroups;
@@ -59,7 +62,8 @@ final class NotificationPipeline {
             AffectedTeams affected,
             Function<String, Life> open,
             GroupAgenda groups,
-            Function<Life, List<ShownAlert>> named,
+            GroupWording wording,
+            SeveralNodes several,
             IncidentTable incidents,
             SharedIncidents sharedIncidents,
             Set<String> incidentReceivers,
@@ -69,7 +73,8 @@ final class NotificationPipeline {
         this.affected = affected;
         this.open = open;
         this.groups = groups;
-        this.named = named;
+        this.wording = wording;
+        this.several = several;
         this.incidents = incidents;
         this.sharedIncidents = sharedIncidents;
         this.messageGroups = new MessageGroups(incidentReceivers, updatingReceivers);
@@ -116,7 +121,11 @@ final class NotificationPipeline {
 
         // Timing: personal delays, quiet hours and reminders
         Addressing.Addressed addressed = Addressing.address(
-                notices, this::changesInPlace, one -> outputs.traitsOf(one).filter(), affected::shownTo);
+                notices,
+                this::changesInPlace,
+                one -> outputs.traitsOf(one).filter(),
+                (cause, team) -> affected.shownTo(
+                        cause, team, cause.open() && cause.node() == null ? wording.effects(alert.life) : List.of()));
         store.accept(mentioning(inGroup.apply(addressed.life()), notices.shownTo(), !transitions.isEmpty(), now));
         groups.planned(alert.life, now);
 
@@ -166,7 +175,8 @@ final class NotificationPipeline {
         if (receivers.isEmpty() || life.alert().incident() == null && !SeveralNodes.isAboutSeveral(life.alert())) {
             return life;
         }
-        List<ShownAlert> others = named.apply(life);
+        List<ShownAlert> others = new ArrayList<>(wording.named(life));
+        others.addAll(several.named(life));
         GroupState state = life.tracking().group();
         boolean standsForOthers = !others.isEmpty()
                 || life.link().follows()

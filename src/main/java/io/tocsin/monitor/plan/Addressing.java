@@ -113,7 +113,9 @@ public final class Addressing {
      */
     private static Notice keepingItsTime(Notice notice, Notices notices) {
         Paging.Wait wait = notices.life.tracking().paging().waiting().get(notice.receiver());
+        // a wait that a hand-over has passed on may begin in the future, and must not postpone the page about a return
         boolean keeps = wait != null
+                && wait.from().isBefore(notices.now)
                 && notices.hasResumed
                 && notice.occasion() == Occasion.CHANGE
                 && notice.audience().severity() == Severity.CRITICAL;

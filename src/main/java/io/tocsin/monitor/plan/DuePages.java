@@ -85,15 +85,20 @@ public final class DuePages {
     }
 
     private void compare(Audience route, boolean isNewTeam) {
-        Audience untold = route.named(
-                route.names().stream().filter(name -> !isToldRota(name, route)).toList());
+        // whoever is on call by now hears of a release, and of new critical consequences
+        boolean isNews = change.released != null || isNewTeam && route.severity() == Severity.CRITICAL;
+        Audience untold = isNews
+                ? route
+                : route.named(route.names().stream()
+                        .filter(name -> !isToldRota(name, route))
+                        .toList());
         for (String receiver : untold.receivers()) {
             LastWord word = notices.lastWord(receiver);
             boolean isDue = word == null
                     || !word.rings(route.severity())
                             && change.hasRevision
                             && (isNewTeam || life.phase() != AlertPhase.RECOVERING)
-                            && !(word.isTaken() && staysTaken(receiver, route, isNewTeam));
+                            && !(word.isTaken() && change.released == null && staysTaken(receiver, route, isNewTeam));
             if (isDue) {
                 receivers.putIfAbsent(receiver, untold);
             }
@@ -102,7 +107,7 @@ public final class DuePages {
 
     /** A rota counts as told while the person who was notified for it does, so that a hand-over alone notifies nobody. */
     private boolean isToldRota(String name, Audience route) {
-        if (!life.tracking().heard().contains(name) || !notices.recipients.isOnCall(name) || change.released != null) {
+        if (!life.tracking().heard().contains(name) || !notices.recipients.isOnCall(name)) {
             return false;
         }
         String person = life.tracking().paging().people().get(name);

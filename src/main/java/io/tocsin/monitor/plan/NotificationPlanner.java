@@ -229,20 +229,17 @@ public final class NotificationPlanner {
     }
 
     private void tell(Audience team, RouteEvent event) {
+        // a receiver that does not know the cause is left to its due page, which says why that concerns it
+        Predicate<String> hears = one -> !hasPassedOn.test(one)
+                && (event.by() != null || !due.containsKey(one) || notices.lastWord(one) != null);
         if (event.kind() == RouteEvent.Kind.ESCALATED) {
             Audience called = team.named(event.names());
-            boolean isAskedFor = event.by() != null;
-            // the page that is due says why the cause concerns its receiver
-            Set<String> receivers =
-                    only(called.receivers(), one -> !hasPassedOn.test(one) && (isAskedFor || !due.containsKey(one)));
+            Occasion occasion = event.by() == null ? Occasion.CHANGE : Occasion.REQUEST;
             notices.add(
-                    called,
-                    receivers,
-                    new News(ChangeKind.ESCALATED, event.detail()),
-                    isAskedFor ? Occasion.REQUEST : Occasion.CHANGE);
+                    called, only(called.receivers(), hears), new News(ChangeKind.ESCALATED, event.detail()), occasion);
         } else if (event.kind() == RouteEvent.Kind.RESUMED) {
-            Set<String> receivers = only(
-                    team.receivers(), hasPassedOn.or(own.receivers()::contains).negate());
+            Set<String> receivers =
+                    only(team.receivers(), hears.and(one -> !own.receivers().contains(one)));
             notices.add(team, receivers, new News(ChangeKind.ACK_EXPIRED, event.detail()), Occasion.CHANGE);
         }
     }

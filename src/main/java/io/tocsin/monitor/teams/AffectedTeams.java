@@ -144,8 +144,12 @@ public final class AffectedTeams {
         return routes;
     }
 
-    /** A cause as a team's messages show it: with the team's consequences, and not those of all. */
-    public Alert shownTo(Alert cause, AffectedTeam team) {
+    /**
+     * A cause as a team's messages show it: with the team's consequences, and not those of all.
+     *
+     * @param likely the alerts of its group that these messages name too
+     */
+    public Alert shownTo(Alert cause, AffectedTeam team, List<Alert> likely) {
         ConsequenceIndex.Team members = index.team(cause.id(), team.key());
         if (members == null) {
             return cause;
@@ -155,6 +159,6 @@ public final class AffectedTeams {
                 .filter(Objects::nonNull)
                 .map(Life::alert)
                 .toList();
-        return IncidentTable.naming(cause, List.of(), all);
+        return IncidentTable.naming(cause, likely, all);
     }
 }

@@ -183,6 +183,9 @@ public final class TeamUpdates {
                         before == null ? steps.begin(members, route) : before.as(members.key, route),
                         members.inherited);
                 if (!runs) {
+                    team = before == null
+                            ? team.with(escalations.afterGap(team.schedule(), sample.alert(), now))
+                            : team;
                     team = withEarlierAck(withSharedRows(team, team.schedule().rows()), stored);
                     begun.add(team);
                 }
