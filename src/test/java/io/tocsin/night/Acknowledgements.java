@@ -104,7 +104,7 @@ final class Acknowledgements {
     }
 
     /** A cause with the default routing pauses while the teams of all its critical consequences have acknowledged. */
-    private boolean mayBePaused(History cause, int at) {
+    boolean mayBePaused(History cause, int at) {
         return manual.transcript.acknowledgements.stream()
                         .anyMatch(
                                 ack -> ack.span().contains(at) && answered(ack).contains(cause))
@@ -114,7 +114,8 @@ final class Acknowledgements {
                         .filter(other -> other != cause && other.isCritical(at) && wasNamed(other, cause, at))
                         .filter(other -> manual.standing(other, at).routes().stream()
                                 .anyMatch(route -> !route.names().isEmpty()))
-                        .allMatch(other -> mayBeAnswered(other, at));
+                        .allMatch(other -> mayBeAnswered(other, at)
+                                || manual.standing(other, at).silenced());
     }
 
     private boolean mayBeAnswered(History alert, int at) {
@@ -190,7 +191,7 @@ final class Acknowledgements {
         return manual.standing(alert, at).routes().stream()
                 .map(route -> route.shippedSteps() && alert.at(at).level() == 0
                         ? new Route(
-                                route.hours(), route.receivers(), route.steps().subList(0, 1), true, 0)
+                                route.hours(), route.receivers(), route.steps().subList(0, 1), true, 0, 0)
                         : route)
                 .collect(Collectors.toSet());
     }

@@ -4,9 +4,11 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -16,16 +18,13 @@ import java.util.stream.Stream;
  * critical problem go on, each in its time.
  */
 final class AnswersStopTheirOwn implements Invariant {
-    @Override
-    public boolean appliesTo(Night night) {
-        return night.hasPlainReceivers();
-    }
 
     @Override
     public Optional<Violation> check(Manual manual) {
         Acknowledgements acknowledgements = manual.responses;
         return manual.transcript.messages.stream()
-                .filter(call -> call.change() == ChangeKind.ESCALATED && isCovered(manual, acknowledgements, call))
+                .filter(call -> (call.change() == ChangeKind.ESCALATED || call.reminds())
+                        && isCovered(manual, acknowledgements, call))
                 .map(call -> Violation.unwanted("an acknowledged alert escalates", call))
                 .findFirst()
                 .or(() -> Problem.of(manual.night).stream()
@@ -47,6 +46,7 @@ final class AnswersStopTheirOwn implements Invariant {
     private static Optional<Violation> missedStep(Manual manual, Acknowledgements acknowledgements, Problem problem) {
         Map<Route, Integer> runningSince = Map.of();
         History alert = null;
+        History speaker = null;
         Map<History, List<Object>> causes = Map.of();
         Map<List<Object>, Span> owed = new HashMap<>();
         for (int at : manual.moments(problem.span().from(), problem.span().until())) {
@@ -72,22 +72,46 @@ final class AnswersStopTheirOwn implements Invariant {
             Map<History, List<Object>> causesNow = new HashMap<>();
             for (History cause : now == null ? List.<History>of() : mayEscalateFor(manual, now, at)) {
                 Manual.Standing standing = manual.standing(cause, at);
-                causesNow.put(cause, List.of(standing.possibleRoutes(), standing.possiblySilenced(), cause.isOpen(at)));
+                causesNow.put(
+                        cause,
+                        List.of(
+                                standing.possibleRoutes(),
+                                standing.possiblySilenced(),
+                                cause.isOpen(at),
+                                cause.isCritical(at)));
             }
+            History speakerNow = now == null ? null : manual.transcript.speaker(now, at);
             Map<Route, Integer> running = new HashMap<>();
             if (now != null && escalates(manual, acknowledgements, now, causesNow.keySet(), at)) {
-                // a team counts from when it was affected, or left the cause's own route, or the cause ended or was
-                // silenced
-                boolean goesOn = now == alert && causesNow.equals(causes);
+                boolean goesOn = now == alert
+                        && (causesNow.equals(causes)
+                                || speakerNow == speaker && Objects.equals(causesNow.get(speaker), causes.get(speaker))
+                                || changesItsCause(manual, now, speaker, speakerNow, at));
                 for (Route route : manual.standing(now, at).routes()) {
-                    running.put(route, goesOn ? runningSince.getOrDefault(route, at) : at);
+                    running.put(
+                            route,
+                            goesOn && runningSince.containsKey(route) ? runningSince.get(route) : at + route.delay());
                 }
             }
             runningSince = running;
             alert = now;
+            speaker = speakerNow;
             causes = causesNow;
         }
         return Optional.empty();
+    }
+
+    /**
+     * Whether a team is affected by one cause in place of another, which keeps the times of its steps. They count anew when it is first
+     * affected or released, and when the route of its cause changes.
+     */
+    private static boolean changesItsCause(Manual manual, History alert, History former, History cause, int at) {
+        Set<Route> routes = manual.standing(alert, at).routes();
+        return former != cause
+                && Stream.of(former, cause)
+                        .allMatch(one -> manual.mayCause(one, alert)
+                                && one.isOpen(at)
+                                && Collections.disjoint(manual.standing(one, at).possibleRoutes(), routes));
     }
 
     /** The causes of an alert, and the others of its group, also while it waits after their repair. */
@@ -117,13 +141,15 @@ final class AnswersStopTheirOwn implements Invariant {
         List<History> episode = manual.episodes.of(alert);
         int last = -1;
         boolean asCause = false;
-        for (Message call : manual.transcript.messages) {
+        for (Message call : manual.deliveries.attempts()) {
             if (call.at() < at
                     && call.calls()
+                    && manual.wentTo(call, name)
                     && (episode.contains(call.alert())
                             || manual.mayCause(call.alert(), alert)
-                            || manual.mayShareAFault(call.alert(), alert) && call.alert().endedAt > alert.firedAt)
-                    && manual.wentTo(call, name)
+                            || Exemptions.withStandIns(manual, alert, call.at()).stream()
+                                            .anyMatch(one -> manual.mayShareAFault(call.alert(), one))
+                                    && call.alert().endedAt > alert.firedAt)
                     && manual.mayBeStep(call, alert, step)) {
                 last = call.at();
                 asCause = !episode.contains(call.alert());
@@ -132,11 +158,10 @@ final class AnswersStopTheirOwn implements Invariant {
         if (last >= 0 && step.every() == 0) {
             return null;
         }
-        // a name that several affected teams share is skipped if another team's step has notified it
-        // and the shipped escalation of the cause stands for that of a lost quorum, which calls the same people
+        // the shipped escalation of the cause stands for that of a lost quorum, which calls the same people
         boolean nextOfQuorum = step.to().equals(List.of(Manual.NEXT));
         int ofCause = step.after() == 0 || nextOfQuorum ? 15 * Span.MINUTE : 0;
-        int every = asCause ? Math.max(2 * step.every(), ofCause) : step.every();
+        int every = asCause ? Math.max(manual.longestInterval(alert, step, name, at), ofCause) : step.every();
         int first = nextOfQuorum && !manual.causes(alert, since).isEmpty() ? ofCause : step.after();
         int from = last < 0 ? since + first : Math.max(last + every, since + Math.max(step.after(), every));
         return new Span(Math.max(since, last + 1), from + ThreePromises.PATIENCE);

@@ -100,6 +100,13 @@ final class Chains {
         return isWork && upstream(night, alert.node(), new HashSet<>()).contains(cause.node());
     }
 
+    /** Some nodes, and all on which they depend. */
+    static Set<String> withUpstream(Night night, List<String> nodes) {
+        Set<String> found = new HashSet<>(nodes);
+        nodes.forEach(node -> upstream(night, node, found));
+        return found;
+    }
+
     private static Set<String> upstream(Night night, String node, Set<String> found) {
         for (Event.DependsOn label : night.all(Event.DependsOn.class)) {
             if (label.node().equals(node)) {

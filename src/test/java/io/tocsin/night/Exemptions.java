@@ -17,6 +17,8 @@ final class Exemptions {
     /** Whether nobody has to hear of an alert at a time. */
     static boolean apply(Manual manual, History alert, int at) {
         return manual.standing(alert, at).possiblySilenced()
+                || manual.transcript.pressedSilences.stream()
+                        .anyMatch(pressed -> Manual.standsForServers(alert) && pressed.matches(alert, at))
                 || hasSilencedCause(manual, alert, at)
                 || isHiddenByOwnRule(manual, alert, at)
                 || FlappingCausesHideNothing.mayLagBehind(manual, alert, at);
@@ -24,6 +26,9 @@ final class Exemptions {
 
     /** The button on a message about several servers is a response, and does not count here. */
     private static boolean hasSilencedCause(Manual manual, History alert, int at) {
+        if (Manual.standsForServers(alert)) {
+            return false;
+        }
         return !alert.type().equals("quorum_lost")
                 && !manual.onlyOtherTeamsAreSilenced(alert, at)
                 && manual.causes(alert, at).stream()
@@ -55,5 +60,19 @@ final class Exemptions {
         return repaired.endedAt <= at
                 && at < repaired.endedAt + (isProbe ? 3 * Scrapes.INTERVAL : WAIT_AFTER_REPAIR)
                 && manual.mayShareAFault(repaired, alert);
+    }
+
+    /** Whether an alert about several servers is held back by another one about several. */
+    static boolean isBelowAWiderAlert(Manual manual, History alert, int at) {
+        History speaker = manual.transcript.speaker(alert, at);
+        return speaker != alert && manual.mayCause(speaker, alert);
+    }
+
+    /** When the pause of a cause that belongs to nobody ends, its teams are paged, and the default pager only by the next level. */
+    static boolean waitsForTheNextLevel(Manual manual, String name, History cause, int at) {
+        return name.equals("pagerduty")
+                && Manual.standsForServers(cause)
+                && manual.moments(Math.max(cause.firedAt, at - 15 * Span.MINUTE), at).stream()
+                        .anyMatch(then -> !cause.at(then).acknowledged() && manual.responses.mayBePaused(cause, then));
     }
 }

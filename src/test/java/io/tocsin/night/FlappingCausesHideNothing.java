@@ -21,11 +21,6 @@ final class FlappingCausesHideNothing implements Invariant {
     private static final int PROMETHEUS_LAG = MINUTE;
 
     @Override
-    public boolean appliesTo(Night night) {
-        return night.hasPlainReceivers();
-    }
-
-    @Override
     public Optional<Violation> check(Manual manual) {
         return manual.transcript.alerts.values().stream()
                 .flatMap(alert -> hidden(manual, alert).or(() -> tooEarly(manual, alert)).stream())
@@ -87,9 +82,11 @@ final class FlappingCausesHideNothing implements Invariant {
             if (isSeparate(manual, alert, causes, at)) {
                 for (Route route : manual.standing(alert, at).routes()) {
                     int pending = alert.firedAt + (alert.isCritical(at) ? 30 : 5 * MINUTE);
-                    Span allowed = new Span(at, Math.max(at, pending) + groupWait(manual, alert, route) + 5);
+                    Span allowed =
+                            new Span(at, Math.max(at, pending) + route.delay() + groupWait(manual, alert, route) + 5);
                     for (String name : route.receivers()) {
-                        if (!wasTold(manual, name, alert, at)) {
+                        if (!wasTold(manual, name, alert, at)
+                                && (alert.isCritical(at) || !manual.deliveries.mayHoldWarnings(name, at))) {
                             still.put(name, waiting.getOrDefault(name, allowed));
                         }
                     }
@@ -116,7 +113,7 @@ final class FlappingCausesHideNothing implements Invariant {
     }
 
     private static boolean wasTold(Manual manual, String name, History alert, int at) {
-        return manual.transcript.messages.stream()
+        return manual.deliveries.attempts().stream()
                 .anyMatch(call -> call.at() <= at
                         && manual.wentTo(call, name)
                         && (call.alert() == alert
@@ -133,6 +130,11 @@ final class FlappingCausesHideNothing implements Invariant {
                 .findFirst()
                 // with a row that says nobody, the first message is a step of an alert that was let through minutes ago
                 .filter(call -> call.change() != ChangeKind.ESCALATED || NobodyElseIsNotified.isRelease(call))
+                // the same holds when the hours of such a row end
+                .filter(call -> call.change() != ChangeKind.ROUTED
+                        || alert.at(call.decidedAt() - 1).suppression() != null
+                        || manual.standing(alert, call.decidedAt() - 1).routes().stream()
+                                .anyMatch(route -> !route.receivers().isEmpty()))
                 .filter(call -> manual.transcript.alerts.values().stream()
                         .anyMatch(cause -> isSureCause(cause, alert) && explains(manual, cause, call)))
                 .map(call -> Violation.unwanted("a consequence is notified too early", call));

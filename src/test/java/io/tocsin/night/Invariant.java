@@ -23,7 +23,7 @@ interface Invariant {
             new SomebodyIsReached(),
             new PreferencesHold());
 
-    /** Whether it can judge a night. Some take each name for one receiver that gets every message at once. */
+    /** Whether it can judge a night.  */
     default boolean appliesTo(Night night) {
         return true;
     }

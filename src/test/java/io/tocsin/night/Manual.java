@@ -6,7 +6,7 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.NotificationState;
 import io.tocsin.night.Transcript.History;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -50,6 +50,7 @@ final class Manual {
     final Readings readings;
     final Shown shown = new Shown(this);
     final Acknowledgements responses = new Acknowledgements(this);
+    final Deliveries deliveries = new Deliveries(this);
     final DaysOffManual daysOff;
     private final Map<String, List<String>> rotas;
     private final List<Event.Silence> silences;
@@ -68,9 +69,9 @@ final class Manual {
     private final Map<History, List<History>> causes = new HashMap<>();
     private final Map<History, List<String>> outageScopes = new HashMap<>();
     private final Map<History, Map<Integer, Standing>> standings = new HashMap<>();
+    private final Map<History, Set<String>> linkedNodes = new HashMap<>();
     private final boolean hasChains;
     private List<Transcript.Message> planned;
-    private List<Transcript.Message> attempts;
 
     /**
      * A row that applies, or the shipped routing.
@@ -78,7 +79,8 @@ final class Manual {
      * @param hours null for all
      * @param shippedSteps whether the steps are the shipped ones, of which the receivers hear too
      */
-    record Route(Span hours, List<String> receivers, List<Row.Step> steps, boolean shippedSteps, int groupWait) {
+    record Route(
+            Span hours, List<String> receivers, List<Row.Step> steps, boolean shippedSteps, int groupWait, int delay) {
         List<String> names() {
             List<String> names = new ArrayList<>(receivers);
             steps.forEach(step -> names.addAll(step.to()));
@@ -427,13 +429,13 @@ final class Manual {
             for (Row row : rows) {
                 List<Row.Step> steps = asShipped ? shipped : row.steps() == null ? List.of() : row.steps();
                 Span hours = row.hours() == null ? null : row.hours().latestBy(at);
-                routes.add(new Route(hours, row.receivers(), steps, asShipped, row.groupWait()));
+                routes.add(new Route(hours, row.receivers(), steps, asShipped, row.groupWait(), row.delay()));
             }
             if (rows.isEmpty()) {
                 List<String> paged =
                         daysOff.newDefaults ? List.of("slack", "pagerduty", "oncall") : List.of("slack", "pagerduty");
                 List<String> receivers = critical ? paged : List.of("slack");
-                routes.add(new Route(null, receivers, shipped, true, Row.DEFAULT_GROUP_WAIT));
+                routes.add(new Route(null, receivers, shipped, true, Row.DEFAULT_GROUP_WAIT, 0));
             }
         }
         return routes;
@@ -482,11 +484,13 @@ final class Manual {
         return receiver.equals(Installation.phone(daysOff.inPlaceOf(person, rotas.get(name), at)));
     }
 
-    /** Whether a name stands for someone all night. The next person does not while that person has overridden the shift, or one of the two is away. */
+    /** Whether a name stands for someone all night. The next person does not while that person has overridden the shift, or one of the two is away or cannot be reached. */
     boolean isAlwaysStaffed(String name) {
         return !name.equals(NEXT)
                 || transcript.escalatesToNextPerson
                         && rotas.get("oncall").stream().noneMatch(daysOff::isEverAway)
+                        && transcript.refusals.stream()
+                                .noneMatch(one -> members("oncall").contains(Installation.person(one.receiver())))
                         && takeovers.stream().noneMatch(shift -> shift.rota().equals("oncall"));
     }
 
@@ -511,7 +515,7 @@ final class Manual {
         return night.methods(person).stream().anyMatch(method -> isReported(method, false, span));
     }
 
-    private boolean isReported(String method, boolean failing, Span span) {
+    boolean isReported(String method, boolean failing, Span span) {
         TreeMap<Integer, Boolean> reports = transcript.reportedFailing.getOrDefault(method, new TreeMap<>());
         Map.Entry<Integer, Boolean> last = reports.floorEntry(span.from());
         return (last != null && last.getValue()) == failing
@@ -530,12 +534,20 @@ final class Manual {
         return person.equals(receiver) ? person : Installation.phone(person);
     }
 
-    /** Whether a call may be that of a step for an alert. A step that is due when an alert fires or returns goes out with that news. */
+    /** Whether a call may be that of a step for an alert. A step that is due when an alert fires or returns, or with a reminder, goes out with that news. */
     boolean mayBeStep(Transcript.Message call, History alert, Row.Step step) {
+
         int fired = Math.min(
                 episodes.first(alert).firedAt,
                 call.at() == call.alert().firedAt ? episodes.first(call.alert()).firedAt : Span.NEVER);
-        return call.change() == ChangeKind.ESCALATED || call.at() >= fired + step.after() || bringsTeamBack(call, step);
+        return call.change() == ChangeKind.ESCALATED
+                || call.at() >= fired + step.after()
+                || bringsTeamBack(call, step)
+                || call.reminds()
+                        && planned().stream()
+                                .anyMatch(one -> one.change() == ChangeKind.ESCALATED
+                                        && one.alert() == call.alert()
+                                        && one.at() == call.decidedAt());
     }
 
     /**
@@ -548,6 +560,20 @@ final class Manual {
                 .filter(back -> mayCause(call.alert(), back))
                 .flatMap(back -> standing(back, call.at()).routes().stream())
                 .anyMatch(route -> route.steps().contains(step));
+    }
+
+    /** A repetition of a step is skipped if another team of the same cause, or the cause's own route, has escalated to the same name. */
+    int longestInterval(History alert, Row.Step step, String name, int at) {
+        Set<Route> own = standing(alert, at).routes();
+        boolean shared = step.every() > 0
+                && causes(alert, at).stream()
+                        .flatMap(cause -> withConsequences(cause, at).stream())
+                        .map(other -> standing(other, at).possibleRoutes())
+                        .filter(routes -> !routes.equals(own))
+                        .flatMap(Set::stream)
+                        .flatMap(route -> route.steps().stream())
+                        .anyMatch(other -> other.to().contains(name));
+        return shared ? 2 * step.every() : step.every();
     }
 
     /** Whether some routes name a receiver, its person, or a rota to which that person belongs. */
@@ -574,9 +600,18 @@ final class Manual {
                 || alert.type().equals("nodes_unreachable");
     }
 
-    /** Whether two alerts may be in one group of likely causes and consequences. That lets a message count one, and excuses nothing. */
+    /** Whether two alerts may be in one group of likely causes and consequences, as both are on one node or depend on it. */
     boolean mayShareAFault(History one, History other) {
-        return hasChains && one != other && Chains.mayBeLink(one) && Chains.mayBeLink(other);
+        return hasChains
+                && one != other
+                && Chains.mayBeLink(one)
+                && Chains.mayBeLink(other)
+                && !Collections.disjoint(linkedNodes(one), linkedNodes(other));
+    }
+
+    private Set<String> linkedNodes(History alert) {
+        return linkedNodes.computeIfAbsent(
+                alert, any -> Chains.withUpstream(night, alert.node() == null ? scope(alert) : List.of(alert.node())));
     }
 
     /** Whether an alert is open at the same time as another one with which it may be grouped, and which is no certain cause or consequence. */
@@ -609,16 +644,6 @@ final class Manual {
                     .toList();
         }
         return planned;
-    }
-
-    /** What receivers got or refused, in the order of time. Who else is tried after a refusal is left to {@link SomebodyIsReached}. */
-    List<Transcript.Message> attempts() {
-        if (attempts == null) {
-            attempts = Stream.concat(transcript.messages.stream(), transcript.refusals.stream())
-                    .sorted(Comparator.comparing(Transcript.Message::at))
-                    .toList();
-        }
-        return attempts;
     }
 
     /** Whether one alert may stand for another, directly or through a third. One of Prometheus does for another only by a user's rule. */

@@ -1,7 +1,7 @@
 package io.tocsin.night;
 
-import java.time.Instant;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,14 +56,6 @@ record Night(long seed, Installation installation, List<Event> events) {
     /** Whether people have second contact methods or failing ones. */
     boolean hasPhoneTroubles() {
         return events.stream().anyMatch(event -> event instanceof Event.LaterCall || event instanceof Event.DeadMethod);
-    }
-
-    /** Whether each person has one contact method, and every receiver gets its messages at once. */
-    boolean hasPlainReceivers() {
-        return !hasPhoneTroubles()
-                && events.stream()
-                        .noneMatch(
-                                event -> event instanceof Event.ContactMethod || event instanceof Event.SlowReceiver);
     }
 
     boolean isEverSlow(String receiver) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Nobody is notified who is on none of the routes involved, and no alert or reminder goes out outside its row's hours. Each call
@@ -26,11 +27,6 @@ final class NobodyElseIsNotified implements Invariant {
     record Reason(History concerned, Route route, Row.Step step) {}
 
     @Override
-    public boolean appliesTo(Night night) {
-        return night.hasPlainReceivers();
-    }
-
-    @Override
     public Optional<Violation> check(Manual manual) {
         Optional<Violation> found = Optional.empty();
         for (Message message : manual.transcript.messages) {
@@ -45,10 +41,10 @@ final class NobodyElseIsNotified implements Invariant {
     private static String wrongCall(Manual manual, Message call) {
         History alert = call.alert();
         if (isSilenced(manual, alert, call.decidedAt() - 1, call.decidedAt())
-                || isSilenced(manual, alert, call.at() - 6, call.at())) {
+                || !manual.deliveries.isSlow(call) && isSilenced(manual, alert, call.at() - 6, call.at())) {
             return "a silenced alert calls";
         }
-        if (wasAskedFor(manual, call)) {
+        if (wasAskedFor(manual, call) || manual.deliveries.mayStandIn(call)) {
             return null;
         }
         List<Reason> reasons = reasons(manual, call);
@@ -153,15 +149,29 @@ final class NobodyElseIsNotified implements Invariant {
                 && route.receivers().stream().anyMatch(name -> manual.wentTo(call, name))) {
             reasons.add(new Reason(concerned, route, null));
         }
-        // a team counts from when its first consequence was affected, and a problem that returns from its first alert
-        int fired = Math.min(manual.episodes.first(concerned).firedAt, manual.episodes.first(call.alert()).firedAt);
-        int start = Math.max(fired, inForceSince(manual, concerned, route));
         for (Row.Step step : route.steps()) {
-            if (call.decidedAt() >= start + step.after()
-                    && step.to().stream().anyMatch(name -> manual.wentTo(call, name))) {
+            if (step.to().stream().anyMatch(name -> manual.wentTo(call, name))
+                    && call.decidedAt() >= inForceSince(manual, concerned, route) + step.after()
+                    && beginnings(manual, call.alert(), concerned, route)
+                            .anyMatch(start -> call.decidedAt() >= start + step.after())) {
                 reasons.add(new Reason(concerned, route, step));
             }
         }
+    }
+
+    /** From when steps may count: the first alert of a problem that returns, or a consequence that has brought the same row to one of its causes. */
+    private static IntStream beginnings(Manual manual, History called, History concerned, Route route) {
+        Collection<History> all = manual.transcript.alerts.values();
+        Stream<History> ofTheTeam = all.stream()
+                .filter(cause -> concerned != called
+                        && manual.mayCause(cause, concerned)
+                        && cause.endedAt >= manual.episodes.first(concerned).firedAt)
+                .flatMap(cause ->
+                        all.stream().filter(other -> manual.mayCause(cause, other) && other.endedAt >= cause.firedAt))
+                .filter(other ->
+                        manual.standing(other, called.firedAt).possibleRoutes().contains(route));
+        return Stream.concat(Stream.of(concerned, called), ofTheTeam)
+                .mapToInt(one -> manual.episodes.first(one).firedAt);
     }
 
     /** An alert that has followed another one pages with the step that is due by then, and all its receivers get that message. */
@@ -205,6 +215,9 @@ final class NobodyElseIsNotified implements Invariant {
 
     /** Whether the previous call said the same, although nothing has happened that starts anything again. */
     private static boolean isRepeated(Manual manual, Message call, List<Reason> reasons) {
+        if (call.reminds()) {
+            return !manual.deliveries.isTimeFor(call);
+        }
         Message previous = null;
         for (Message other : manual.transcript.messages) {
             if (other == call) {
@@ -212,6 +225,8 @@ final class NobodyElseIsNotified implements Invariant {
             }
             if (other.shown()
                     && other.calls()
+                    && !other.reminds()
+                    && !manual.deliveries.isHandedOver(other)
                     && other.alert() == call.alert()
                     && other.change() == call.change()
                     && other.receiver().equals(call.receiver())) {
@@ -220,6 +235,7 @@ final class NobodyElseIsNotified implements Invariant {
         }
         // an alert that has outlasted a repair, or was left out of a response, pages anew
         if (previous == null
+                || manual.deliveries.isHandedOver(call)
                 || manual.mayBeInAGroup(call.alert()) && isRelease(call)
                 || startsAgain(manual, call.alert(), previous.decidedAt(), call.decidedAt())) {
             return false;

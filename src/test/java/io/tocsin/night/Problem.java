@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Something critical that is really wrong in a night, whatever the product makes of it.
@@ -71,6 +72,18 @@ record Problem(String name, Span span, IntPredicate lasts, int detection, Predic
             }
         }
         return problems;
+    }
+
+    /** The switches and outages that the product has found, while their servers are down and no wider alert may stand for them. */
+    static Stream<Problem> ofSeveralServers(Manual manual) {
+        return manual.transcript.alerts.values().stream()
+                .filter(Manual::standsForServers)
+                .map(alert -> new Problem(
+                        alert + " stands",
+                        new Span(alert.firedAt, alert.endedAt),
+                        at -> manual.readings.isBad(alert, at) && !Exemptions.isBelowAWiderAlert(manual, alert, at),
+                        0,
+                        alert::equals));
     }
 
     private static Problem measured(Night night, String type, String node, Span span) {

@@ -26,11 +26,6 @@ final class ReturningProblemsEscalate implements Invariant {
     private static final int AT_ONCE = 3;
 
     @Override
-    public boolean appliesTo(Night night) {
-        return night.hasPlainReceivers();
-    }
-
-    @Override
     public Optional<Violation> check(Manual manual) {
         return manual.transcript.alerts.values().stream()
                 .filter(alert -> alert.isEverCritical() && manual.episodes.first(alert) == alert)
@@ -85,7 +80,7 @@ final class ReturningProblemsEscalate implements Invariant {
             this.causes = manual.transcript.alerts.values().stream()
                     .filter(cause -> cause.isEverCritical() && manual.mayCause(cause, episode.get(0)))
                     .toList();
-            this.calls = manual.transcript.messages.stream()
+            this.calls = manual.deliveries.attempts().stream()
                     .filter(one -> one.calls() && (episode.contains(one.alert()) || causes.contains(one.alert())))
                     .toList();
         }
@@ -217,7 +212,7 @@ final class ReturningProblemsEscalate implements Invariant {
         /** Lets some seconds pass in which steps can be taken. */
         private Optional<Violation> pass(Set<Route> routes, Span seconds) {
             for (Route route : routes) {
-                since.putIfAbsent(route, seconds.from());
+                since.putIfAbsent(route, seconds.from() + route.delay());
                 for (Row.Step step : route.steps()) {
                     for (String name : step.to()) {
                         Call call = new Call(route, step, name, due(route, step, name, seconds.from()));
@@ -266,8 +261,7 @@ final class ReturningProblemsEscalate implements Invariant {
             if (!manual.isAlwaysStaffed(name) || last != null && step.every() == 0) {
                 return Span.NEVER;
             }
-            // a name that several affected teams share is skipped if another team's step has notified it
-            int every = causes.isEmpty() ? step.every() : 2 * step.every();
+            int every = manual.longestInterval(alertAt(at), step, name, at);
             return last == null ? first : Math.max(first, Math.max(last.at(), start) + every);
         }
 

@@ -16,10 +16,6 @@ import java.util.Set;
  * taken for two short failures an hour apart, or after a response between two returns.
  */
 final class ReturnsWakeNobodyElse implements Invariant {
-    @Override
-    public boolean appliesTo(Night night) {
-        return night.hasPlainReceivers();
-    }
 
     @Override
     public Optional<Violation> check(Manual manual) {
@@ -58,7 +54,7 @@ final class ReturnsWakeNobodyElse implements Invariant {
         }
         long got = manual.transcript.messages.stream()
                 .filter(one -> one.change() == ChangeKind.ESCALATED && one.decidedAt() <= at)
-                .filter(one -> !NobodyElseIsNotified.isRelease(one))
+                .filter(one -> !NobodyElseIsNotified.isRelease(one) && !manual.deliveries.mayStandIn(one))
                 .filter(one -> one.receiver().equals(call.receiver()) && episode.contains(one.alert()))
                 .filter(one -> NobodyElseIsNotified.reasons(manual, one).stream()
                         .allMatch(reason -> reason.concerned() == one.alert()))
@@ -79,7 +75,7 @@ final class ReturnsWakeNobodyElse implements Invariant {
         return route.shippedSteps()
                 || !manual.night.all(Event.Takeover.class).isEmpty()
                 || step.to().stream().anyMatch(name -> standsIn(manual, name, receiver))
-                || manual.isOn(Set.of(new Route(null, step.to(), List.of(), false, 0)), receiver);
+                || manual.isOn(Set.of(new Route(null, step.to(), List.of(), false, 0, 0)), receiver);
     }
 
     /** Whether a receiver may get the step of a lead who is away, as it belongs to that lead's rota. */

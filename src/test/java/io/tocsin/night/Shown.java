@@ -9,7 +9,6 @@ import io.tocsin.night.Transcript.Message;
 import io.tocsin.night.Transcript.Sight;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,22 +104,9 @@ final class Shown {
                                                     || manual.mayShareAFault(alert, one.alert()))))
                     .toList();
         }
-        List<Message> got = manual.transcript.messages.stream()
-                .filter(one -> one.receiver().equals(sight.via()) && came(one, sight))
+        return manual.transcript.messages.stream()
+                .filter(one -> one.receiver().equals(sight.via()) && came(one, sight) && answered.contains(one.alert()))
                 .toList();
-        Set<History> alerts = new HashSet<>(answered);
-        for (int known = 0; known < alerts.size(); ) {
-            known = alerts.size();
-            for (Message one : got) {
-                if (alerts.contains(one.alert())) {
-                    got.stream()
-                            .map(Message::alert)
-                            .filter(other -> names(one, other))
-                            .forEach(alerts::add);
-                }
-            }
-        }
-        return got.stream().filter(one -> alerts.contains(one.alert())).toList();
     }
 
     /** The echo of an acknowledgement may name more than its author knew. */

@@ -43,7 +43,7 @@ final class ThreePromises implements Invariant {
     @Override
     public Optional<Violation> check(Manual manual) {
         Check check = new Check(manual, manual.shown, manual.responses, new HashMap<>(), new IdentityHashMap<>());
-        return Problem.of(manual.night).stream()
+        return Stream.concat(Problem.of(manual.night).stream(), Problem.ofSeveralServers(manual))
                 .flatMap(problem -> check.firstViolation(problem).stream())
                 .findFirst();
     }
@@ -76,7 +76,7 @@ final class ThreePromises implements Invariant {
                             String kind = brokenPromise(name, alert, at);
                             if (kind != null) {
                                 String text = problem.name() + ", and " + name + " does not know";
-                                Span allowed = new Span(at, at + PATIENCE + longestWait(at));
+                                Span allowed = new Span(at, at + PATIENCE + longestWait(route, alert, at));
                                 still.put(
                                         name, waiting.getOrDefault(name, Violation.missing(kind, text, name, allowed)));
                             }
@@ -88,11 +88,13 @@ final class ThreePromises implements Invariant {
             return Optional.empty();
         }
 
-        /** The cause may wait in a group of its own row. */
-        private int longestWait(int at) {
-            return manual.night.table(at).stream()
-                    .mapToInt(row -> row.delay() + Math.max(row.groupWait(), Row.DEFAULT_GROUP_WAIT))
-                    .reduce(Row.DEFAULT_GROUP_WAIT, Math::max);
+        /** The delay of its own row, and the group of that row or of a cause. */
+        private int longestWait(Route route, History alert, int at) {
+            return route.delay()
+                    + manual.causes(alert, at).stream()
+                            .flatMap(cause -> manual.standing(cause, at).possibleRoutes().stream())
+                            .mapToInt(Route::groupWait)
+                            .reduce(route.groupWait(), Math::max);
         }
 
         /** Null if all three are kept for a name at a time. */
@@ -102,13 +104,15 @@ final class ThreePromises implements Invariant {
             List<History> alerts = Exemptions.withStandIns(manual, alert, at);
             if (inbox.stream().anyMatch(message -> alerts.stream().anyMatch(one -> standsFor(message, one, inbox, at)))
                     || Exemptions.apply(manual, alert, at)
+                    || Exemptions.waitsForTheNextLevel(manual, name, alert, at)
                     || responses.mayBeSilencedWithServers(alert, at)) {
                 return null;
             }
-            // the incident of a cause cannot say what still fails, and is not kept open for an alert that somebody has
-            // taken
+            // an incident does not stay open for a listed alert that somebody has acknowledged itself,
             // and hours or an edit do not bring such an alert to a further name
             boolean isTaken = (Installation.isPager(name) || isNewSinceItsAcknowledgement(name, alert, at))
+                    && (alerts.stream().anyMatch(one -> one.at(at).acknowledged())
+                            || hasIncidentOfACause(inbox, alert, at))
                     && responses.mayCover(alert, at)
                     && inbox.stream().noneMatch(one -> alerts.contains(one.alert()));
             if (!isTaken && isResolvedTheLastWord(inbox, alerts, at)) {
@@ -121,6 +125,11 @@ final class ThreePromises implements Invariant {
             return answered ? NOT_SHOWN : UNTOLD;
         }
 
+        private boolean hasIncidentOfACause(List<Message> inbox, History alert, int at) {
+            return inbox.stream()
+                    .anyMatch(one -> manual.mayCause(one.alert(), alert) && thread(one, at) != Thread.ENDED);
+        }
+
         private boolean isNewSinceItsAcknowledgement(String name, History alert, int at) {
             return alert.at(at).acknowledged()
                     && manual
@@ -131,17 +140,12 @@ final class ThreePromises implements Invariant {
                             .noneMatch(then -> isRoutedTo(name, alert, then));
         }
 
-        /** What a slow receiver will get counts once it is planned. */
         private List<Message> inbox(String name) {
             return inboxes.computeIfAbsent(
                     name,
-                    any -> all(name).stream()
+                    any -> manual.deliveries.attempts().stream()
                             .filter(one -> one.tells() && manual.wentTo(one, name))
                             .toList());
-        }
-
-        private List<Message> all(String receiver) {
-            return manual.night.isEverSlow(receiver) ? manual.planned() : manual.attempts();
         }
 
         /** Whether a message that has come keeps the first promise for an alert. */
@@ -225,7 +229,7 @@ final class ThreePromises implements Invariant {
         private List<Message> sequel(Message message) {
             return sequels.computeIfAbsent(
                     message,
-                    any -> all(message.receiver()).stream()
+                    any -> manual.deliveries.attempts().stream()
                             .dropWhile(one -> one != message)
                             .filter(one -> one.receiver().equals(message.receiver()))
                             .filter(one -> one.thread().equals(message.thread()) || reuses(one, message))
@@ -248,8 +252,8 @@ final class ThreePromises implements Invariant {
             return !told.isEmpty()
                     && told.stream()
                             .allMatch(message -> ends(message, at)
-                                    .anyMatch(
-                                            end -> Installation.isPager(end.receiver()) || !end.saysWhatStillFails()));
+                                    .anyMatch(end -> Installation.isPager(end.receiver())
+                                            || alerts.stream().noneMatch(end::saysStillFails)));
         }
 
         /** The resolution of a message, or of a cause that has reused it. */

@@ -9,9 +9,11 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** What went into the product in a night, and what came out, each in the order of time. */
@@ -54,6 +56,21 @@ final class Transcript {
 
     /** The seconds at which the guard has released alerts. */
     final List<Integer> guardReleases = new ArrayList<>();
+
+    /** The cause at the top of an alert's chain, or the leader of its group; else itself. Use it only to narrow what the manual allows. */
+    History speaker(History alert, int at) {
+        Set<History> passed = new HashSet<>();
+        History top = alert;
+        while (passed.add(top)) {
+            Alert then = top.at(at);
+            top = alerts.getOrDefault(
+                    Suppression.isConsequence(then)
+                            ? then.suppression().id()
+                            : GroupLink.of(then).leaderId(),
+                    top);
+        }
+        return top;
+    }
 
     /**
      * What the author of a response had seen.
@@ -102,6 +119,11 @@ final class Transcript {
                     && sent.reason() != Reason.CONSEQUENCES;
         }
 
+        /** Whether it says that it only repeats a contact method. */
+        boolean reminds() {
+            return sent.detail().startsWith("reminder");
+        }
+
         /** Whether it tells of alerts that stand, also if it wakes nobody. */
         boolean tells() {
             return change() != ChangeKind.RESOLVED;
@@ -116,9 +138,14 @@ final class Transcript {
             return GroupLink.of(sent.alert()).causeId();
         }
 
-        /** Whether a resolution names alerts that are not back yet. */
-        boolean saysWhatStillFails() {
-            return GroupLink.of(sent.alert()).afterword() != null;
+        /** Whether a resolution names or counts an alert as not back yet. It names no node for an alert on its own. */
+        boolean saysStillFails(History other) {
+            String afterword = GroupLink.of(sent.alert()).afterword();
+            return afterword != null
+                    && (afterword.endsWith(" more")
+                            || other.node() == null
+                            || other.node().equals(alert.node())
+                            || List.of(afterword.split("\\W+")).contains(other.node()));
         }
 
         @Override

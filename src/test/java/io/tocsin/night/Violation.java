@@ -18,7 +18,15 @@ record Violation(String kind, String text, Span during, String receiver, Message
 
     static Violation unwanted(String kind, Message message) {
         Span during = new Span(message.decidedAt(), message.decidedAt());
-        return new Violation(kind, message.toString(), during, message.receiver(), message);
+        return new Violation(
+                kind,
+                message.toString()
+                        + (message.sent().detail().isEmpty()
+                                ? ""
+                                : " (" + message.sent().detail() + ")"),
+                during,
+                message.receiver(),
+                message);
     }
 
     @Override
