@@ -167,7 +167,7 @@ final class PreferencesHold implements Invariant {
         private Stream<Violation> expect(
                 String kind, Problem problem, Message earlier, Event.ContactMethod method, Span span, int from) {
             boolean called = manual.transcript.messages.stream()
-                    .anyMatch(one -> one.alert() == earlier.alert()
+                    .anyMatch(one -> isAbout(one, earlier.alert())
                             && (one.calls() || one.sent().isQuiet())
                             && one.receiver().equals(method.receiver())
                             && from <= one.at()
@@ -182,6 +182,14 @@ final class PreferencesHold implements Invariant {
             }
             String text = problem.name() + ", and " + method.receiver() + " is not notified";
             return Stream.of(Violation.missing(kind, text, method.receiver(), span));
+        }
+
+        /** The page of a group's leader counts for the alerts that it names. */
+        private boolean isAbout(Message message, History alert) {
+            return message.alert() == alert
+                    || manual.mayShareAFault(message.alert(), alert)
+                            && manual.transcript.speaker(alert, message.at()) == message.alert()
+                            && manual.shown.names(message, alert);
         }
 
         /** Of several possible causes, only the one at the top of the alert's chain notifies its team. */
