@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [generated, failover, stories, upgrade, packages]
+        part: [nights, histories, stops, drills, generated, failover, stories, upgrade, packages]
     runs-on: ubuntu-24.04
     # The tests fetch programs such as Prometheus from Debian's packages.
     container:
@@ -42,4 +42,6 @@ jobs:
         uses: actions/upload-artifact@v6
         with:
           name: test-reports-${{ matrix.part }}
-          path: target/*-reports
+          path: |
+            target/*-reports
+            target/nights
