@@ -59,7 +59,7 @@ final class AnswersStopTheirOwn implements Invariant {
                                 || at < route.getValue() + step.after()) {
                             continue;
                         }
-                        Span due = due(manual, alert, step, name, route.getValue(), at);
+                        Span due = due(manual, alert, route.getKey(), step, name, route.getValue(), at);
                         owed.put(call, due == null ? new Span(at, Span.NEVER) : due);
                         if (due != null && due.until() < at) {
                             String text = problem.name() + ", and " + name + " is not called by \"" + step + "\"";
@@ -134,7 +134,7 @@ final class AnswersStopTheirOwn implements Invariant {
     }
 
     /** When the next call of a step to a name is due; null if none is. */
-    private static Span due(Manual manual, History alert, Row.Step step, String name, int since, int at) {
+    private static Span due(Manual manual, History alert, Route route, Row.Step step, String name, int since, int at) {
         if (!manual.isAlwaysStaffed(name)) {
             return null;
         }
@@ -143,6 +143,10 @@ final class AnswersStopTheirOwn implements Invariant {
         boolean asCause = false;
         for (Message call : manual.deliveries.attempts()) {
             if (call.at() < at
+                    // the steps of a row run again when its hours do
+                    && (route.hours() == null
+                            || route.shippedSteps()
+                            || call.at() >= route.hours().from())
                     && call.calls()
                     && manual.wentTo(call, name)
                     && (episode.contains(call.alert())

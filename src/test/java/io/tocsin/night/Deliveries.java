@@ -1,6 +1,5 @@
 package io.tocsin.night;
 
-import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.Message;
 import java.util.Comparator;
 import java.util.List;
@@ -9,6 +8,8 @@ import java.util.stream.Stream;
 
 /** The part of the {@link Manual} about receivers that are slow or fail, and contact methods that wait or repeat. */
 final class Deliveries {
+    private static final List<String> DEFAULT_NAMES = List.of("slack", "pagerduty", "oncall", "manager");
+
     private final Manual manual;
     private List<Message> attempts;
 
@@ -62,9 +63,7 @@ final class Deliveries {
 
     /** Whether the person of a call stands for a name of its routes, and has not done so all the time since an earlier one. */
     private boolean hasComeOnCall(Message call, int since) {
-        return routes(call)
-                .flatMap(route -> route.names().stream())
-                .distinct()
+        return namesOf(call)
                 .filter(name -> manual.wentTo(call, name))
                 .anyMatch(name -> manual.moments(since, call.decidedAt()).stream()
                         .anyMatch(at -> !manual.leadsTo(name, Manual.phoneOf(call.receiver()), at)));
@@ -90,17 +89,23 @@ final class Deliveries {
      */
     boolean mayStandIn(Message call) {
         int at = call.decidedAt();
-        return failing(at)
-                .anyMatch(person -> routes(call)
-                        .flatMap(route -> route.names().stream())
-                        .anyMatch(name -> manual.members(name).contains(person)
-                                || manual.leadsTo(name, Installation.phone(person), at)));
+        return failing(at).anyMatch(person -> namesOf(call).anyMatch(name -> includes(name, person, at)))
+                && Stream.concat(namesOf(call), DEFAULT_NAMES.stream())
+                        .anyMatch(name -> includes(name, Installation.person(call.receiver()), at));
     }
 
-    private Stream<Route> routes(Message call) {
+    private boolean includes(String name, String person, int at) {
+        return name.equals(person)
+                || manual.members(name).contains(person)
+                || manual.leadsTo(name, Installation.phone(person), at);
+    }
+
+    private Stream<String> namesOf(Message call) {
         return manual.withConsequences(call.alert(), call.decidedAt()).stream()
                 .flatMap(one -> manual.standings(one, call.decidedAt() - 1, call.decidedAt()))
-                .flatMap(standing -> standing.possibleRoutes().stream());
+                .flatMap(standing -> standing.possibleRoutes().stream())
+                .flatMap(route -> route.names().stream())
+                .distinct();
     }
 
     private Stream<String> failing(int at) {

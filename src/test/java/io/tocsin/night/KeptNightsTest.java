@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plays every night that has failed once. Those in {@code known-faults.txt} must still fail as it says, and all others must pass. */
 class KeptNightsTest {
-    private static final Path FOLDER = Path.of("src/test/resources/nights");
+    static final Path FOLDER = Path.of("src/test/resources/nights");
     private static final Simulation SIMULATION = new Simulation();
 
     @AfterAll

@@ -1,0 +1,198 @@
+package io.tocsin.night;
+
+import static io.tocsin.night.ThreePromises.LAST_WORD;
+import static io.tocsin.night.ThreePromises.NOT_SHOWN;
+import static io.tocsin.night.ThreePromises.UNTOLD;
+
+import io.tocsin.Slow;
+import io.tocsin.night.Chains.Layer;
+import io.tocsin.night.Transcript.Message;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Each exception to the three promises excuses what the manual says, and not the lost page beside it. */
+class ExceptionsToPromisesTest extends BrokenTranscripts {
+    @Test
+    void silenceExcusesNothingAfterItsEnd() {
+        events.add(new Event.Silence(new Span(500, 900), Match.of("node", "n1")));
+        die(600, END, "n1");
+        assertFinds(UNTOLD, later(120, Message::calls));
+    }
+
+    @Test
+    void silencedCauseExcusesNothingAfterItsRepair() {
+        events.add(new Event.Silence(new Span(500, END), Match.of("alertname", "node_failure")));
+        die(600, 900, "n1");
+        fires(700, END, "AppDown", "db");
+        assertFinds(UNTOLD, without(about("AppDown")));
+    }
+
+    @Test
+    void waveLastsFiveMinutes() {
+        row("db", "db-chat");
+        die(600, END, "n1", "n2", "n3", "n4", "n5");
+        die(660, END, "n6");
+        die(1200, END, "n7");
+        assertFinds(UNTOLD, without(about("node_failure n7")));
+    }
+
+    @Test
+    void responseCoversTheRestOfAWaveOnlyForTheSamePeople() {
+        row("db", "db-chat");
+        row("shop", "shop-chat");
+        die(600, END, "n1", "n2", "n3", "n4", "n5");
+        acknowledges(650, "db-chat", 0);
+        die(660, END, "n6", "n20");
+        assertFinds(UNTOLD, without(to("shop-chat")));
+    }
+
+    @Test
+    void limitedAccountRespondsOnlyForItsTeam() {
+        row("db", "db-chat");
+        row("shop", "shop-chat", step("shop-lead", 300, 0));
+        die(600, END, "n1", "n2", "n3", "n4", "n20");
+        events.add(new Event.OutageResponse(new Span(700, 700), Event.OutageResponse.Kind.ACKNOWLEDGE_FOR_A_TEAM, 0));
+        assertFinds("a step is missed", without(to("shop-lead-phone")));
+    }
+
+    @Test
+    void causeOnTheSameNodeStandsForAnAlertOnlyWhereItIsHeard() {
+        row("shop", "shop-chat");
+        die(600, END, "n1");
+        fires(700, END, "AppDown", "shop");
+        assertFinds(UNTOLD, without(to("shop-chat")));
+    }
+
+    @Test
+    void lostQuorumStandsOnlyForItsOwnNodes() {
+        quorum = List.of("n1", "n2", "n3");
+        die(600, END, "n1", "n2");
+        die(1200, END, "n3", "n4");
+        assertFinds(UNTOLD, without(about("node_failure n4")));
+    }
+
+    @Test
+    void switchBelowNoWiderAlertReachesItsOwnRoute() {
+        row("db", "db-chat");
+        row("shop", "shop-chat");
+        die(600, END, "n12", "n13");
+        assertFinds(UNTOLD, without(to("pagerduty")));
+    }
+
+    @Test
+    void defaultPagerWaitsAfterAPauseOnlyForTheNextLevel() {
+        row("db", "db-chat");
+        row("shop", "shop-chat");
+        die(600, END, "n12", "n13");
+        acknowledges(700, "db-chat", 0);
+        acknowledges(710, "shop-chat", 200);
+        assertFinds(NOT_SHOWN, without(to("pagerduty").and(between(800, END))));
+    }
+
+    @Test
+    @Slow
+    void ownRuleHidesAnAlertOnlyUntilPrometheusRepeatsItAfterItsCause() {
+        row("shop", "shop-chat");
+        events.add(new Event.SteadyScrapes(ALL_NIGHT, 30));
+        fires(600, 1200, "QueueBlocked", "db");
+        fires(700, END, "MailIsLate", "shop");
+        assertFinds(UNTOLD, later(180, about("MailIsLate")));
+    }
+
+    @Test
+    void waitAfterARepairEnds() {
+        row("db", "db-chat");
+        fails(600, 900, "n1", Layer.CACHE);
+        fails(610, END, "n1", Layer.PROBE);
+        assertFinds(UNTOLD, later(180, about("component_unhealthy")));
+    }
+
+    @Test
+    void incidentStandsForAnUnnamedFollowerOnlyFiveMinutes() {
+        row("db", "db-pager");
+        fails(600, END, "n1", Layer.PROBE);
+        fails(700, END, "n1", Layer.CACHE);
+        assertFinds(UNTOLD, without(between(700, END)));
+    }
+
+    @Test
+    void incidentStandsForNoUnrelatedFault() {
+        row("db", "db-pager");
+        fails(600, END, "n1", Layer.PROBE);
+        fails(700, END, "n2", Layer.CACHE);
+        assertFinds(UNTOLD, later(180, about("redis_down")));
+    }
+
+    @Test
+    void buttonOfAReusedMessageCoversOnlyTheFollowersThatWereNamed() {
+        assertFinds(
+                kept("button-of-a-reused-message"),
+                NOT_SHOWN,
+                without(about("node_failure").and(between(800, 900))));
+    }
+
+    @Test
+    void acknowledgementThatHasEndedIsNoLastWord() {
+        row("db", "db-chat");
+        die(600, END, "n1");
+        acknowledges(700, "db-chat", 200);
+        assertFinds(NOT_SHOWN, without(between(800, END)));
+    }
+
+    @Test
+    void onlyWhoeverPassesAnAlertOnIsNotToldOfThat() {
+        row("db", "db-chat db-lead");
+        die(600, END, "n1");
+        acknowledges(700, "db-lead-phone", 0);
+        events.add(new Event.HandBack(new Span(900, 900), Event.HandBack.Kind.PASS_ON, 0, 0));
+        assertFinds(NOT_SHOWN, without(to("db-chat").and(between(900, END))));
+    }
+
+    @Test
+    void incidentMayEndOnlyForAServerThatWasAcknowledgedItself() {
+        die(600, END, "n12");
+        die(600, 1200, "n13");
+        acknowledges(700, "slack", 0);
+        assertFinds(LAST_WORD, without(to("pagerduty").and(about("node_failure"))));
+    }
+
+    @Test
+    void warningDoesNotStandForARiseOutsideTheHours() {
+        assertFinds(kept("rise-outside-the-hours"), UNTOLD, without(Message::isCritical));
+    }
+
+    @Test
+    void refusalExcusesNoLaterPage() {
+        row("db", "db-lead");
+        events.add(new Event.DeadMethod(new Span(0, 1000), "db-lead-phone"));
+        die(600, 900, "n1");
+        die(2000, END, "n2");
+        assertFinds(UNTOLD, without(about("node_failure n2")));
+    }
+
+    @Test
+    void pageForASlowReceiverIsPlannedInTime() {
+        row("db", "db-chat");
+        events.add(new Event.SlowReceiver(new Span(0, END), "db-chat", 200, 0));
+        die(600, END, "n1");
+        assertFinds(UNTOLD, played -> played.planned.clear());
+    }
+
+    @Test
+    void delayOfARowExcusesNoOtherRow() {
+        rows.add(new Row(
+                Match.of("team", "shop"),
+                null,
+                null,
+                List.of("shop-chat"),
+                List.of(),
+                30,
+                false,
+                600,
+                "",
+                List.of(),
+                null));
+        die(600, END, "n1", "n20");
+        assertFinds(UNTOLD, later(120, to("slack")));
+    }
+}

@@ -1,0 +1,172 @@
+package io.tocsin.night;
+
+import io.tocsin.night.Chains.Layer;
+import io.tocsin.night.Transcript.Message;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What the manual allows of steps and further calls excuses neither a missed step nor a surplus call beside it. */
+class ExceptionsToStepsTest extends BrokenTranscripts {
+    private static final String MISSED = "a step is missed";
+    private static final String REPEATED = "a call is repeated";
+    private static final String NOT_DUE = "a call is not due";
+    private static final String OFF_THE_ROUTE = "somebody off the route is called";
+    private static final String LEAD = "db-lead-phone";
+
+    @Test
+    void stepIsJudgedBesideSlowAndFailingReceivers() {
+        row("db", "db-chat db-oncall", step("db-lead", 300, 0));
+        events.add(new Event.SlowReceiver(new Span(0, END), "db-chat", 50, 30));
+        events.add(new Event.DeadMethod(new Span(0, END), "db-a-phone"));
+        die(600, END, "n1");
+        assertFinds(MISSED, without(to(LEAD)));
+    }
+
+    @Test
+    void nextPersonWhoCannotBeReachedExcusesNoOtherName() {
+        events.add(new Event.DeadMethod(new Span(0, END), "ops-b-phone"));
+        die(600, END, "n1");
+        assertFinds(MISSED, without(to("manager-phone")));
+    }
+
+    @Test
+    void stepWaitsOnlyForTheDelayOfItsRow() {
+        rows.add(new Row(
+                Match.of("team", "db"),
+                null,
+                null,
+                List.of("db-chat"),
+                List.of(step("db-lead", 300, 0)),
+                30,
+                false,
+                300,
+                "",
+                List.of(),
+                null));
+        die(600, END, "n1");
+        assertFinds(MISSED, later(90, to(LEAD)));
+    }
+
+    @Test
+    void releasedConsequenceStartsItsStepsOnce() {
+        row("shop", "shop-chat", step("db-lead", 600, 0));
+        die(600, 900, "n1");
+        fires(700, END, "AppDown", "shop");
+        assertFinds(MISSED, later(90, to(LEAD)));
+    }
+
+    @Test
+    void teamKeepsItsClockUnderAWiderCause() {
+        row("shop", "shop-chat", step("db-lead", 600, 0));
+        quorum = List.of("n1", "n2", "n3");
+        die(600, END, "n1");
+        fires(700, END, "AppDown", "shop");
+        die(900, END, "n2");
+        assertFinds(MISSED, later(90, to(LEAD)));
+        assertFinds(NOT_DUE, later(-90, to(LEAD)));
+    }
+
+    @Test
+    void furtherAlertOfAGroupRestartsNoStep() {
+        row("db", "db-chat", step("db-lead", 600, 0));
+        fails(600, END, "n1", Layer.CACHE);
+        fails(800, END, "n1", Layer.PROBE);
+        assertFinds(MISSED, later(90, to(LEAD)));
+    }
+
+    @Test
+    void repetitionIsSkippedOnlyForANameThatTeamsShare() {
+        row("db", "db-chat", step("db-lead", 300, 300));
+        row("shop", "shop-chat");
+        die(600, END, "n12", "n13");
+        assertFinds(MISSED, without(to(LEAD).and(between(1200, 1300))));
+    }
+
+    @Test
+    void teamAcknowledgesOnlyItsOwnSteps() {
+        row("db", "db-chat", step("db-lead", 300, 0));
+        row("shop", "shop-chat", step("shop-lead", 300, 0));
+        die(600, END, "n12", "n13");
+        acknowledges(700, "shop-chat", 0);
+        assertFinds(MISSED, without(to(LEAD)));
+    }
+
+    @Test
+    void stepsRunAgainOnTheSecondMorning() {
+        row("db", "db-chat", step("db-lead", 300, 0));
+        rows.replaceAll(row -> row.during(new Span(1200, 1800).restOfTheDay()));
+        die(600, END, "n1");
+        assertFinds(MISSED, without(to(LEAD).and(between(1800, END))));
+        assertFinds(NOT_DUE, later(-90, to(LEAD).and(between(1800, END))));
+    }
+
+    @Test
+    void reminderKeepsTheIntervalOfItsMethod() {
+        row("db", "db-chat db-lead");
+        events.add(new Event.ContactMethod(ALL_NIGHT, LEAD, 0, 300, false));
+        die(600, END, "n1");
+        assertFinds(REPEATED, again(Message::reminds, LEAD, 100));
+        assertFinds(REPEATED, again(Message::reminds, "db-chat", 0));
+    }
+
+    @Test
+    void waitingCallGoesOnlyToThePersonWhoHasTakenOver() {
+        row("db", "db-oncall db-lead");
+        events.add(new Event.LaterCall(ALL_NIGHT, "db-a", 300));
+        events.add(new Event.Takeover(new Span(700, 2 * END), "db-oncall", "db-b"));
+        die(600, END, "n1");
+        assertFinds(REPEATED, again(to("db-b-phone"), LEAD, 0));
+    }
+
+    @Test
+    void otherTeamStandsInForNobody() {
+        row("db", "db-oncall");
+        events.add(new Event.DeadMethod(new Span(0, END), "db-a-phone"));
+        die(600, END, "n1");
+        assertFinds(OFF_THE_ROUTE, again(to("db-b-phone"), "shop-chat", 0));
+    }
+
+    @Test
+    void alertThatIsPassedOnCallsOnlyThatColleague() {
+        row("db", "db-chat");
+        die(600, END, "n1");
+        acknowledges(700, "db-chat", 0);
+        events.add(new Event.HandBack(new Span(900, 900), Event.HandBack.Kind.PASS_ON, 0, 0));
+        assertFinds(OFF_THE_ROUTE, again(to("db-a-phone"), LEAD, 0));
+    }
+
+    @Test
+    void endOfASilenceCallsOnce() {
+        row("db", "db-chat");
+        die(600, END, "n1");
+        events.add(new Event.Silence(new Span(700, 900), Match.of("node", "n1")));
+        assertFinds(
+                REPEATED, again(between(900, END), "db-chat", 200).andThen(again(between(900, END), "db-chat", 400)));
+    }
+
+    @Test
+    void quietHoursHoldBackNoWarningOfAChat() {
+        row("db", "db-chat db-lead");
+        events.add(new Event.QuietHours(new Span(0, END), "db-lead"));
+        die(600, 900, "n1");
+        events.add(new Event.Firing(new Span(700, END), "Slow", "n1", Map.of("team", "db", "severity", "warning")));
+        assertFinds("a separate fault is hidden", without(about("Slow")));
+    }
+
+    @Test
+    void onlyAStaleAlertKeepsItsTeam() {
+        row("db", "db-chat");
+        fails(600, END, "n1", Layer.CACHE);
+        events.add(new Event.Relabel(new Span(900, 900), "n1", "shop"));
+        assertFinds(OFF_THE_ROUTE, again(to("db-chat"), "db-chat", 600));
+    }
+
+    @Test
+    void deadServiceAffectsTheRouteOfItsCheckOnlyOnceThatFails() {
+        assertFinds(
+                kept("failed-check-of-a-dead-service"),
+                OFF_THE_ROUTE,
+                later(-120, to("slack").and(about("redis_down"))));
+    }
+}
