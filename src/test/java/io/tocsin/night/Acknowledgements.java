@@ -114,8 +114,7 @@ final class Acknowledgements {
                         .filter(other -> other != cause && other.isCritical(at) && wasNamed(other, cause, at))
                         .filter(other -> manual.standing(other, at).routes().stream()
                                 .anyMatch(route -> !route.names().isEmpty()))
-                        .allMatch(other -> mayBeAnswered(other, at)
-                                || manual.standing(other, at).silenced());
+                        .allMatch(other -> mayBeAnswered(other, at) || Exemptions.apply(manual, other, at));
     }
 
     private boolean mayBeAnswered(History alert, int at) {

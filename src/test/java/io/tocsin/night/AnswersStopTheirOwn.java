@@ -88,9 +88,11 @@ final class AnswersStopTheirOwn implements Invariant {
                                 || speakerNow == speaker && Objects.equals(causesNow.get(speaker), causes.get(speaker))
                                 || changesItsCause(manual, now, speaker, speakerNow, at));
                 for (Route route : manual.standing(now, at).routes()) {
-                    running.put(
-                            route,
-                            goesOn && runningSince.containsKey(route) ? runningSince.get(route) : at + route.delay());
+                    int start =
+                            goesOn && runningSince.containsKey(route) ? runningSince.get(route) : at + route.delay();
+                    // a group escalates by the steps of its leader
+                    boolean follows = speakerNow != speaker && speakerNow != now && !manual.mayCause(speakerNow, now);
+                    running.put(route, follows ? Math.max(start, speakerNow.firedAt + route.delay()) : start);
                 }
             }
             runningSince = running;

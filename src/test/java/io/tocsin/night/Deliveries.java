@@ -1,5 +1,6 @@
 package io.tocsin.night;
 
+import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
 import java.util.Comparator;
 import java.util.List;
@@ -69,8 +70,8 @@ final class Deliveries {
                         .anyMatch(at -> !manual.leadsTo(name, Manual.phoneOf(call.receiver()), at)));
     }
 
-    /** Whether a name may stand for somebody who does not get a warning at a time, for quiet hours or for lack of a method. */
-    boolean mayHoldWarnings(String name, int at) {
+    /** Whether a name has stood for somebody who does not get a warning at a time, for quiet hours or for lack of a method. */
+    boolean mayHoldBack(History warning, String name, int at) {
         return Stream.of(
                         manual.night.all(Event.QuietHours.class).stream()
                                 .filter(hours -> hours.span().contains(at))
@@ -80,7 +81,8 @@ final class Deliveries {
                                 .map(Event.ContactMethod::person),
                         failing(at))
                 .flatMap(some -> some)
-                .anyMatch(person -> manual.leadsTo(name, Installation.phone(person), at));
+                .anyMatch(person -> manual.moments(warning.firedAt, at).stream()
+                        .anyMatch(then -> manual.leadsTo(name, Installation.phone(person), then)));
     }
 
     /**

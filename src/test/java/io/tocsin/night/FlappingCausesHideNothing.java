@@ -86,7 +86,7 @@ final class FlappingCausesHideNothing implements Invariant {
                             new Span(at, Math.max(at, pending) + route.delay() + groupWait(manual, alert, route) + 5);
                     for (String name : route.receivers()) {
                         if (!wasTold(manual, name, alert, at)
-                                && (alert.isCritical(at) || !manual.deliveries.mayHoldWarnings(name, at))) {
+                                && (alert.isCritical(at) || !manual.deliveries.mayHoldBack(alert, name, at))) {
                             still.put(name, waiting.getOrDefault(name, allowed));
                         }
                     }
@@ -130,8 +130,8 @@ final class FlappingCausesHideNothing implements Invariant {
                 .findFirst()
                 // with a row that says nobody, the first message is a step of an alert that was let through minutes ago
                 .filter(call -> call.change() != ChangeKind.ESCALATED || NobodyElseIsNotified.isRelease(call))
-                // the same holds when the hours of such a row end
-                .filter(call -> call.change() != ChangeKind.ROUTED
+                // the same holds when the hours of such a row end, or its alert comes to affect a team
+                .filter(call -> call.decidedAt() == alert.firedAt
                         || alert.at(call.decidedAt() - 1).suppression() != null
                         || manual.standing(alert, call.decidedAt() - 1).routes().stream()
                                 .anyMatch(route -> !route.receivers().isEmpty()))

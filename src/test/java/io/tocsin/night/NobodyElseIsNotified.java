@@ -104,11 +104,12 @@ final class NobodyElseIsNotified implements Invariant {
     /** An acknowledgement or an end may go at any hour to whoever is or was involved. */
     private static String wrongNews(Manual manual, Message news) {
         boolean called = manual.transcript.messages.stream()
-                .anyMatch(call -> call.calls()
+                .anyMatch(call -> (call.calls() || call != news && call.sent().isQuiet())
                         && call.at() <= news.at()
                         && call.receiver().equals(news.receiver())
                         && (call.thread().equals(news.thread()) || manual.mayCause(news.alert(), call.alert())));
         return called
+                        || manual.deliveries.mayStandIn(news)
                         || manual.moments(news.alert().firedAt, news.at()).stream()
                                 .anyMatch(at -> isInvolved(manual, news, at))
                 ? null

@@ -167,7 +167,9 @@ final class Shown {
     boolean isRestOfWave(Sight sight, List<History> answered, History cause, History alert, int at) {
         List<Message> seen = seen(sight, answered);
         // the outage may have reused the message about its first server, so that no message is about it
-        boolean inWave = cause.firedAt <= sight.given() && Math.abs(alert.firedAt - cause.firedAt) <= WAVE + DETECTION
+        boolean inWave = cause.firedAt <= sight.given()
+                        && firings(alert)
+                                .anyMatch(fired -> fired <= at && Math.abs(fired - cause.firedAt) <= WAVE + DETECTION)
                 || seen.stream().anyMatch(message -> isInWave(message, alert))
                 || returnsWith(seen, sight, alert);
         boolean worse = !cause.isCritical(sight.given())

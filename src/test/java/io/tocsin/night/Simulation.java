@@ -45,11 +45,13 @@ final class Simulation implements AutoCloseable {
         return night.without(Event.Chosen.class).with(play(night).chosen);
     }
 
-    /** The smallest night that shows a kind of violation. */
+    /** The smallest night that shows a kind of violation. It keeps the site rules, which the judges expect for their alerts. */
     Night shrunk(Night night, String kind) {
         return pinned(Shrinker.shrink(
                 pinned(night),
-                one -> violations(one).stream().anyMatch(found -> found.kind().equals(kind))));
+                one -> one.repeatsAlerts() == night.repeatsAlerts()
+                        && violations(one).stream()
+                                .anyMatch(found -> found.kind().equals(kind))));
     }
 
     @Override
