@@ -119,7 +119,7 @@ public final class ClusterMonitor implements AutoCloseable {
             ResumePoint resumed,
             Instant now) {
         ClusterSnapshot restored =
-                MovedInstants.notInFuture(MonitorRestore.inPresentForm(stored, settings.recipients()), now);
+                MovedInstants.notInFuture(MonitorRestore.inPresentForm(stored, settings.recipients(), now), now);
         this.settings = settings;
         this.recipients = settings.recipients();
         this.outputs = settings.outputs().withoutRemoved();

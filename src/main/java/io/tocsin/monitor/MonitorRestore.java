@@ -122,7 +122,7 @@ final class MonitorRestore {
     }
 
     /** Earlier versions stored a derived health among the reasons of an alert as if it were a reading, let a guess suppress it, and kept no last words. */
-    static ClusterSnapshot inPresentForm(ClusterSnapshot stored, Recipients recipients) {
+    static ClusterSnapshot inPresentForm(ClusterSnapshot stored, Recipients recipients, Instant now) {
         List<Life> open = stored.open().stream()
                 .map(life -> new Life(
                         life.alert(),
@@ -132,7 +132,7 @@ final class MonitorRestore {
         return new ClusterSnapshot(
                         stored.epoch(),
                         StoredGuesses.asGroups(open).stream()
-                                .map(life -> LastWords.completed(life, recipients))
+                                .map(life -> LastWords.completed(life, recipients, now))
                                 .toList(),
                         stored.lives(),
                         stored.sources(),

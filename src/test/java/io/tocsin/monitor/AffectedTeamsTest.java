@@ -388,7 +388,7 @@ class AffectedTeamsTest extends SchedulesFixture {
     void consequenceThatHasEscalatedBeforeItsCauseFiredEscalatesForItsTeam() {
         put(0, "server", "web-1", "web", CRITICAL);
         put(7, "switch", "sw1", "net", CRITICAL);
-        assertThat(sent(23)).contains("12 oncall ESCALATED switch", "22 manager ESCALATED switch");
+        assertThat(sent(23)).contains("7 oncall FIRED switch", "15 manager ESCALATED switch");
     }
 
     @Test

@@ -223,8 +223,10 @@ class ConsequenceTest extends SharedRulesFixture {
         assertThat(fixture.alert("node_failure").incidentId()).isEqualTo(told);
         put(30, "down", 0);
         put(35, "component", 1);
-        assertThat(fixture.alert("component").incidentId()).startsWith(told + ".");
-        assertThat(sent()).endsWith("RESOLVED node_failure", "FIRED component");
+        assertThat(fixture.alert("component").incidentId()).isEqualTo(told);
+        assertThat(sent())
+                .doesNotContain("RESOLVED node_failure")
+                .endsWith("ACKNOWLEDGED component", "FIRED component");
     }
 
     @Test

@@ -68,7 +68,11 @@ public final class RowSchedules {
                     ? new Schedule.Row(row.key(), row.names(), applies, Schedule.Row.NOTHING_DONE, Set.of())
                     : row;
         });
-        return rows.equals(schedule.rows()) ? schedule : schedule.withRows(rows);
+        Map<String, Instant> escalated = new HashMap<>(schedule.escalated());
+        rows.stream()
+                .filter(row -> !schedule.rows().contains(row))
+                .forEach(row -> escalated.keySet().removeAll(row.names()));
+        return rows.equals(schedule.rows()) ? schedule : schedule.withRows(rows).withEscalated(escalated);
     }
 
     private Schedule withRows(Schedule before, Alert alert, List<RowTarget> targets, boolean normal, Instant now) {

@@ -244,15 +244,15 @@ final class AlertUpdate {
 
     /** Once it has had a message of its own again, a response to it no longer depends on the cause that has continued an earlier one. */
     void forgetTakeOver() {
-        boolean wasToldAnew = suppression == null || suppression.kind() == Suppression.Kind.FLAPPING && !isNormal();
+        boolean hasNewIncident = incident != null
+                && incident.id() != null
+                && incident.id().startsWith(before.alert().id() + ".");
+        boolean wasToldAnew = suppression == null
+                || suppression.kind() == Suppression.Kind.FLAPPING && !isNormal()
+                || !suppression.isByAlert() && hasNewIncident;
         if (wasToldAnew && incident != null && incident.continuedBy() != null) {
             incident = incident.continuedBy(null);
         }
-    }
-
-    /** Whether it was released before, and has begun another incident then. */
-    boolean hasNewIncident() {
-        return incident.id() != null && incident.id().startsWith(before.alert().id() + ".");
     }
 
     /** Begins a new incident if the last one went on as that of the cause. */

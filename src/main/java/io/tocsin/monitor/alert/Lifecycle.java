@@ -587,13 +587,15 @@ public final class Lifecycle {
     }
 
     private static Decision release(AlertUpdate update, Signal.Release signal) {
+        // a follower that has escalated by itself, or has gone on from an earlier alert, repeats no step
+        boolean restarts = signal.anew() && (update.ack != null || update.level == 0);
         if (update.ack != null) {
             endAck(
                     update,
                     signal.cause(),
                     "the acknowledgement by " + update.ack.by() + " was given for another alert");
         }
-        if (signal.anew()) {
+        if (restarts) {
             update.nextEscalationAt = null;
             update.escalatedTo.clear();
             update.restartEscalation();
@@ -603,9 +605,9 @@ public final class Lifecycle {
     }
 
     /** The last word of the messages that a cause has taken over is that it has resolved, so whoever has responded is notified again. */
-    private static void endAcksWithCause(AlertUpdate update, Suppression before, Cause cause) {
+    private static void endAcksWithCause(AlertUpdate update, Cause cause) {
         // a silence may have come between the cause and the release
-        if (!update.hasLostItsMessages() || before.kind() != Suppression.Kind.CONSEQUENCE && update.hasNewIncident()) {
+        if (!update.hasLostItsMessages()) {
             return;
         }
         if (update.ack != null) {
@@ -625,7 +627,7 @@ public final class Lifecycle {
         if (next == null) {
             update.setHistory(update.history.steady());
             update.suppression = null;
-            endAcksWithCause(update, before, signal.cause());
+            endAcksWithCause(update, signal.cause());
             Interruptions.released(update, before, now);
             update.beginIncident();
             String detail = signal.end() == null ? Suppression.CAUSE_HAS_FIRED : before.ended(signal.end());
@@ -638,7 +640,7 @@ public final class Lifecycle {
                 // receivers are notified now
                 update.setHistory(update.history.flapping(now, update.symptom.severity(), update.history.leave()));
                 if (!update.history.flapsAndIsClear()) {
-                    endAcksWithCause(update, before, signal.cause());
+                    endAcksWithCause(update, signal.cause());
                 }
                 update.beginIncident();
             }

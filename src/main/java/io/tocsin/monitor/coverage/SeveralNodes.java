@@ -323,49 +323,46 @@ public final class SeveralNodes implements AlertFollower {
         }
     }
 
-    /** What a message about an alert names or counts at present, if that is about several nodes; otherwise nothing. */
-    public List<ShownAlert> named(Life cause) {
+    /**
+     * The servers and critical alerts that a message about an alert names or counts at present, if that is about several nodes.
+     *
+     * @param until only what had begun by then
+     */
+    public List<ShownAlert> named(Life cause, Instant until) {
         Alert alert = cause.alert();
         if (!isAboutSeveral(alert)) {
             return List.of();
         }
         List<ShownAlert> named = new ArrayList<>(List.of(ShownAlert.of(alert)));
-        // it lists nodes whose own alerts may fire only later
-        String type = alert.alertType().equals(UNREACHABLE) ? ResponseCoverage.DEAD : ResponseCoverage.SILENT;
-        Set<String> nodes = new HashSet<>(session.nodesOf(alert));
-        // an outage knows itself when each of its servers has joined, and how it is lost
+        // a place lists nodes whose own alerts may fire only later; an outage knows itself when each server has joined
         if (isPlace(alert)) {
-            nodes.forEach(node -> named.add(ResponseCoverage.server(type, node, alert.severity())));
+            String type = alert.alertType().equals(UNREACHABLE) ? ResponseCoverage.DEAD : ResponseCoverage.SILENT;
+            session.nodesOf(alert).stream()
+                    .filter(node -> until.equals(Instant.MAX) || hadAlertBy(node, until))
+                    .forEach(node -> named.add(ResponseCoverage.server(type, node, alert.severity())));
         }
         heldBelow(alert.id()).stream()
-                .filter(one -> isPlace(alert)
-                        || one.severity() == Severity.CRITICAL && !(isLoss(one) && nodes.contains(one.node())))
+                .filter(one ->
+                        one.severity() == Severity.CRITICAL && (isPlace(alert) || !isLoss(one)) && beganBy(one, until))
                 .forEach(one -> named.add(ShownAlert.of(one)));
         return named;
     }
 
     /**
-     * What the messages about an alert of several nodes have shown the author of a response. If none is recorded, as for an alert that 0.3.0
-     * has announced, the author counts as having seen its present state.
+     * What the messages about an alert of several nodes have shown the author of a response. A message without a record, as one of 0.3.0 or
+     * one that the alert has reused, counts for what had begun by its time.
      *
      * @param via the receiver in whose message the response was given; null for none
-     * @param until the time of the last message that counts; null for the latest one
+     * @param shownAt the time of the last message that counts; null for the latest one
      */
-    public Set<ShownAlert> shown(Life cause, String via, Instant until) {
+    public Set<ShownAlert> shown(Life cause, String via, Instant shownAt) {
         Mentions mentions = cause.tracking().group().mentions();
-        boolean hasMessage = via != null && mentions.messages().containsKey(via);
-        // a message that the cause has reused stands for its first one
-        Instant first = mentions.named().entrySet().stream()
-                .filter(one -> one.getKey().type().equals(cause.alert().alertType()))
-                .map(Map.Entry::getValue)
-                .min(Instant::compareTo)
-                .orElse(null);
-        if (first == null) {
-            return new HashSet<>(named(cause));
-        }
-        Set<ShownAlert> shown = new HashSet<>(mentions.shown(null, first));
-        shown.addAll(mentions.shown(hasMessage ? via : null, until == null ? Instant.MAX : until));
-        return shown;
+        Instant until = Objects.requireNonNullElse(shownAt, Instant.MAX);
+        Set<ShownAlert> shown =
+                mentions.shown(via != null && mentions.messages().containsKey(via) ? via : null, until);
+        boolean isRecorded =
+                shown.stream().anyMatch(one -> one.type().equals(cause.alert().alertType()));
+        return new HashSet<>(isRecorded ? shown : named(cause, until));
     }
 
     private OutageResponse given(
@@ -391,6 +388,16 @@ public final class SeveralNodes implements AlertFollower {
                 })
                 .map(alert -> ResponseCoverage.server(ResponseCoverage.SILENT, alert.node(), Severity.INFO))
                 .toList();
+    }
+
+    private boolean hadAlertBy(String node, Instant at) {
+        return session.alertsAbout(node).stream()
+                .map(alerts::life)
+                .anyMatch(life -> life != null && beganBy(life.alert(), at));
+    }
+
+    private static boolean beganBy(Alert alert, Instant at) {
+        return !alert.since().truncatedTo(ChronoUnit.MICROS).isAfter(at);
     }
 
     /** The alerts that a cause holds back, also through others. */

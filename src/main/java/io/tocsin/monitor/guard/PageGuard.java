@@ -73,8 +73,9 @@ public final class PageGuard implements AlertFollower {
                 : !life.phase().mayNotify()
                         || life.link().follows()
                         || life.tracking().heard().stream().allMatch(RowRouting.LOG::equals)
-                        || !life.tracking().paging().lastWords().values().stream()
-                                .allMatch(word -> word.rings(Severity.CRITICAL));
+                        || !life.alert().escalationPaused()
+                                && !life.tracking().paging().lastWords().values().stream()
+                                        .allMatch(word -> word.rings(Severity.CRITICAL));
     }
 
     /** When {@link #overdue} has to be called next; null while no alert is held back. */

@@ -273,7 +273,7 @@ public final class AlertGroups {
                 life.because());
     }
 
-    /** A follower may have been named only in the message of its cause, which reads as handled once another team has acknowledged that. */
+    /** A follower may have been named only in the message of its cause, which reads as handled once that is silenced, or acknowledged by another team. */
     private void tellIfLeftOut(Life life, Cause trigger, Instant now) {
         Life cause = alerts.life(life.link().causeId());
         if (cause != null
@@ -281,7 +281,8 @@ public final class AlertGroups {
                 && life.link().follows()
                 && !life.alert().acknowledged()
                 && agenda.leftOut(life.alert().id())) {
-            String why = "its likely cause was acknowledged without it";
+            String why = "its likely cause was " + (cause.alert().acknowledged() ? "acknowledged" : "silenced")
+                    + " without it";
             alerts.commandQuietly(life, new Signal.Reroute(why, trigger), now);
         }
     }

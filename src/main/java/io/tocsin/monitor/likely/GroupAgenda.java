@@ -57,6 +57,14 @@ public final class GroupAgenda implements AlertFollower {
                         || before.alert().severity().compareTo(after.alert().severity()) < 0)) {
             fresh.add(after.alert().id());
         }
+        if (after != null
+                && before != null
+                && before.phase().mayNotify()
+                && !after.phase().mayNotify()
+                && !after.alert().suppression().isByAlert()
+                && !after.alert().acknowledged()) {
+            answered.add(after.alert().id());
+        }
         if (after == null && before != null) {
             // the rules still know its links
             changed(before.alert().id());
@@ -171,7 +179,7 @@ public final class GroupAgenda implements AlertFollower {
         answered.add(alertId);
     }
 
-    /** Whether an alert was acknowledged in the step that is being built. */
+    /** Whether an alert was acknowledged or silenced in the step that is being built. */
     boolean isJustAnswered(Life life) {
         return answered.contains(life.alert().id());
     }

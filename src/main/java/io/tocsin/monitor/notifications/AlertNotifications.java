@@ -220,7 +220,7 @@ public final class AlertNotifications implements AlertFollower {
         Notices notices =
                 new Notices(life, onlyARevision, routing.routes(life), recipients.get(), pipeline.kinds(outputs), now);
         String news = new StandIns(notices).news();
-        return news != null || alerts.step().hasRevision(life.alert().id())
+        return news != null || alerts.step().hasRevision(life.alert())
                 ? news
                 : new DuePages(notices, affected::isLeftToTeams).news();
     }

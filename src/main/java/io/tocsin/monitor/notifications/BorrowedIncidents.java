@@ -62,12 +62,12 @@ final class BorrowedIncidents {
         for (String id : List.copyOf(ended.keySet())) {
             Alert cause = ended.remove(id);
             Life life = alerts.life(id);
-            if (failsWithoutItsIncident(life)) {
+            if (failsWithoutItsIncident(life) && !isStillHeld(id)) {
                 String why = "its incident stays open, although " + Incident.name(cause) + " is over";
                 Alert holder = life.alert().in(Incident.of(life.alert()).withId(cause.incidentId()));
                 alerts.commandQuietly(life.with(holder), new Signal.Reroute(why, trigger), now);
                 alerts.step().routeEvent(id, new RouteEvent(null, RouteEvent.Kind.INCIDENT_RETURNED, why));
-                shared.share(alerts.life(id));
+                shared.returned(alerts.life(id), cause.id());
                 any = true;
             }
         }
@@ -86,6 +86,13 @@ final class BorrowedIncidents {
                 && life.alert().incidentId() == null
                 && !life.tracking().isNormal()
                 && !Collections.disjoint(life.tracking().heard(), incidentReceivers);
+    }
+
+    /** Whether another cause, or the rest of a group, keeps an incident open that an alert has begun. */
+    private boolean isStillHeld(String alertId) {
+        return alerts.openLives().stream()
+                .map(life -> life.alert().incidentId())
+                .anyMatch(other -> other != null && firstAlertOf(other).equals(alertId));
     }
 
     /** An incident has the id of its first alert, with a dot and a revision after it if that alert has had another one before. */

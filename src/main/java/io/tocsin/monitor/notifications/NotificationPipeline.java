@@ -22,7 +22,7 @@ import io.tocsin.monitor.plan.MessageGroups;
 import io.tocsin.monitor.plan.Notices;
 import io.tocsin.monitor.plan.NotificationPlanner;
 import io.tocsin.monitor.plan.PagingUpdate;
-import io.tocsin.monitor.plan.ReceiverKinds;
+import io.tocsin.monitor.plan.ReceiverTraits;
 import io.tocsin.monitor.plan.SharedIncidents;
 import io.tocsin.monitor.plan.StandIns;
 import io.tocsin.monitor.registry.StepBuilder;
@@ -107,7 +107,11 @@ final class NotificationPipeline {
         Set<String> stepNames =
                 step.stepNames(alert.life, routes, session.concluded().labelSetRows(id));
         AlertChange change = new AlertChange(
-                alert.life, step.unplanned(transitions), step.routeEvents(id), stepNames, !transitions.isEmpty());
+                alert.life,
+                step.unplanned(transitions),
+                step.routeEvents(id),
+                stepNames,
+                step.hasRevision(alert.life.alert()));
         Notices notices = new Notices(
                 alert.life, change, routes, step.lastRoutes(id, routes), recipients, kinds(outputs), lastPlanned, now);
 
@@ -176,7 +180,7 @@ final class NotificationPipeline {
             return life;
         }
         List<ShownAlert> others = new ArrayList<>(wording.named(life));
-        others.addAll(several.named(life));
+        others.addAll(several.named(life, Instant.MAX));
         GroupState state = life.tracking().group();
         boolean standsForOthers = !others.isEmpty()
                 || life.link().follows()
@@ -212,8 +216,8 @@ final class NotificationPipeline {
         return sharedIncidents.shared(joins ? sharedIncidents.join(shown, grouping, now) : shown);
     }
 
-    ReceiverKinds kinds(OutputSettings outputs) {
-        return new ReceiverKinds(
+    ReceiverTraits kinds(OutputSettings outputs) {
+        return new ReceiverTraits(
                 incidentReceivers,
                 updatingReceivers,
                 one -> outputs.traitsOf(one).filter().goesToPhone());

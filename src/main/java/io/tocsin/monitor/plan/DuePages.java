@@ -4,6 +4,7 @@ import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.LastWord;
 import io.tocsin.model.Life;
+import io.tocsin.model.Severity;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

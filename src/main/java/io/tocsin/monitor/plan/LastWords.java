@@ -4,11 +4,16 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.LastWord;
 import io.tocsin.model.Life;
+import io.tocsin.model.Notification;
 import io.tocsin.model.Paging;
-import io.tocsin.monitor.plan.Notice.Occasion;
+import io.tocsin.model.Severity;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.store.outbox.DeliveryPlan;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -29,10 +34,34 @@ public final class LastWords {
     private LastWords() {}
 
     /** An alert with a record for each receiver that knows it. Without one, a later rise of its severity would count as told. */
-    public static Life completed(Life life, Recipients recipients) {
-        return life.with(life.tracking()
+    public static Life completed(Life life, Recipients recipients, Instant now) {
+        Paging paging = life.tracking().paging();
+        boolean hasLesserTeam = life.tracking().affected().stream()
+                .anyMatch(team -> team.route().severity().compareTo(life.alert().severity()) < 0);
+        return life.with(paging.withLastWords(byReceiver(life.tracking().heard(), recipients, receiver -> {
+            LastWord word = LastWord.of(life, receiver);
+            Paging.Wait wait = paging.waiting().get(receiver);
+            boolean isPostponed = hasLesserTeam && wait != null && wait.from().isAfter(now);
+            return isPostponed && !paging.lastWords().containsKey(receiver)
+                    ? new LastWord(word.kind(), Severity.WARNING)
+                    : word;
+        })));
+    }
+
+    /** An alert after {@link Rerouting}. A receiver that takes an incident over without a message lacks what has waited for the removed one. */
+    static Life rerouted(Life before, Life after, List<Notification> starts, Recipients recipients) {
+        Map<String, LastWord.Kind> said = new HashMap<>();
+        starts.forEach(one -> said.put(
+                one.receiver(),
+                DeliveryPlan.callsForAction(one.change()) ? LastWord.Kind.RINGING : LastWord.Kind.TAKEN));
+        Function<String, LastWord> word = receiver -> Objects.requireNonNullElse(
+                LastWord.of(before, receiver),
+                new LastWord(
+                        said.getOrDefault(receiver, LastWord.Kind.LAPSED),
+                        after.alert().severity()));
+        return after.with(after.tracking()
                 .paging()
-                .withLastWords(byReceiver(life.tracking().heard(), recipients, one -> LastWord.of(life, one))));
+                .withLastWords(byReceiver(after.tracking().heard(), recipients, word)));
     }
 
     /**
@@ -61,7 +90,7 @@ public final class LastWords {
         Alert alert = notices.life.alert();
         LastWord before = notices.lastWord(receiver);
         Notice notice = notices.of(receiver);
-        ChangeKind said = notice == null || notice.occasion() == Occasion.SUPPRESSED
+        ChangeKind said = notice == null || notice.skipped() != null
                 ? null
                 : notice.news().kind();
         if (alert.acknowledged() || said == ChangeKind.ACKNOWLEDGED) {

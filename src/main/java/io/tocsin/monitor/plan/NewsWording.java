@@ -72,7 +72,7 @@ final class NewsWording {
                     reason,
                     Objects.requireNonNullElse(alert.firedMessage(), alert.message()) + AFFECTED);
         }
-        if (word == null || hasLapsed) {
+        if (hasLapsed) {
             return news(ChangeKind.FIRED, reason, "the problem is still there, and nobody has acknowledged it");
         }
         if (word.isTaken()) {

@@ -38,7 +38,7 @@ public final class Notices {
     final boolean hasResumed;
 
     final AlertChange change;
-    final ReceiverKinds kinds;
+    final ReceiverTraits kinds;
     final Audiences audiences;
     final Recipients recipients;
     final Instant now;
@@ -61,7 +61,7 @@ public final class Notices {
             AlertChange change,
             Set<String> routes,
             Recipients recipients,
-            ReceiverKinds kinds,
+            ReceiverTraits kinds,
             Instant now) {
         this(life, change, routes, routes, recipients, kinds, now, now);
     }
@@ -78,7 +78,7 @@ public final class Notices {
             Set<String> routes,
             Set<String> lastRoutes,
             Recipients recipients,
-            ReceiverKinds kinds,
+            ReceiverTraits kinds,
             Instant lastPlanned,
             Instant now) {
         Episode episode = life.tracking().episode();

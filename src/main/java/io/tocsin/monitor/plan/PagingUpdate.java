@@ -1,6 +1,5 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.Alert;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
@@ -43,7 +42,7 @@ public final class PagingUpdate {
                 waiting.remove(one.receiver());
             }
         }
-        Alert alert = life.alert();
+
         Set<String> passedOver = new HashSet<>(old.passedOver());
         for (Audience audience : notices.audiences.waiting()) {
             for (String name : audience.names()) {

@@ -62,6 +62,7 @@ public final class Rerouting {
                 .filter(name ->
                         removed.containsKey(name) && !recipients.receivers().contains(name))
                 .forEach(name -> left.put(name, removed.get(name)));
+        left.forEach(this::continueTakenIncident);
         Set<String> names = new TreeSet<>(routes);
         if (!left.isEmpty()) {
             life.tracking().escalatedTo().stream().filter(recipients::knows).forEach(names::add);
@@ -78,6 +79,16 @@ public final class Rerouting {
         reminders.keySet().removeAll(left.keySet());
     }
 
+    /** A trigger would wake nobody at an incident that is acknowledged, so its new name learns of that first. A page that is due follows. */
+    private void continueTakenIncident(String name, RemovedReceiver removed) {
+        boolean isTaken = LastWord.of(life, name).isTaken() && !life.alert().acknowledged();
+        if (isTaken && !removed.sameIncidents().isEmpty() && Collections.disjoint(removed.sameIncidents(), heard)) {
+            String receiver = Collections.min(removed.sameIncidents());
+            heard.add(receiver);
+            starts.add(notification(life.alert(), receiver, ChangeKind.ACKNOWLEDGED, startDetail(), false));
+        }
+    }
+
     /** Tells a firing alert to the receivers that do not know it. */
     private void announce(Set<String> names) {
         Set<String> known = new HashSet<>(heard);
@@ -86,7 +97,7 @@ public final class Rerouting {
             known.removeIf(recipients::isOnCall);
         }
         AlertChange nothing = new AlertChange(life, List.of(), List.of(), null, false);
-        Notices notices = new Notices(knownTo(life, known), nothing, names, recipients, ReceiverKinds.CHATS, now);
+        Notices notices = new Notices(knownTo(life, known), nothing, names, recipients, ReceiverTraits.CHATS, now);
         new NotificationPlanner(notices, Set.of(), any -> false).tellOwnRoute();
         Addressing.Addressed plan =
                 Addressing.address(notices, any -> false, any -> ChangeFilter.MESSAGES, (cause, team) -> cause);
@@ -178,15 +189,7 @@ public final class Rerouting {
 
     /** The alert after both changes, with the receivers that know it from now on. */
     public Life after(Life arriving) {
-        // a receiver that takes an incident over without a message may lack a page that has waited for the removed one
-        Map<String, LastWord> words = new HashMap<>(arriving.tracking().paging().lastWords());
-        heard.stream()
-                .filter(one -> LastWord.of(life, one) == null)
-                .forEach(one -> words.put(
-                        one, new LastWord(LastWord.Kind.LAPSED, life.alert().severity())));
-        starts.forEach(one -> words.remove(one.receiver()));
-        return LastWords.completed(
-                knownTo(arriving.with(arriving.tracking().paging().withLastWords(words)), heard), recipients);
+        return LastWords.rerouted(life, knownTo(arriving, heard), starts, recipients);
     }
 
     private Notification notification(Alert alert, String receiver, ChangeKind change, String detail, boolean first) {

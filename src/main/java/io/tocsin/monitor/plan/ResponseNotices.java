@@ -31,6 +31,7 @@ import java.util.TreeSet;
  * it was given before a team was affected         the least disturbing receivers of that team
  * another team silences the cause                 the same
  * it was given before a label brought a team in   the same, but no incident is opened
+ * none, but a cause gives an incident back        that incident
  * </pre>
  *
  * Each goes out as an acknowledgement. Every receiver, also on a member of an earlier release, therefore sends it quietly and calls nobody.
@@ -70,7 +71,7 @@ final class ResponseNotices {
         } else if (alert.escalationPaused()) {
             tellPause();
         }
-        noteReturnedIncident();
+        tellReturnedIncident();
         if (isSilenced && !alert.acknowledged() && change.hasRevision) {
             tellSilence();
         }
@@ -89,14 +90,13 @@ final class ResponseNotices {
         }
     }
 
-    /** The outbox has to know this of the alert itself, or its next page would go to the acknowledged incident and wake nobody. */
-    private void noteReturnedIncident() {
+    /** The incident stops ringing, as its alert is still held back. The next page then opens it again. */
+    private void tellReturnedIncident() {
         RouteEvent event = change.event(audiences.own(), RouteEvent.Kind.INCIDENT_RETURNED);
         for (String receiver : event == null ? Set.<String>of() : incidents) {
             if (notices.lastWord(receiver) != null) {
                 notices.addInPlaceOfSkipped(
-                        new Notice(receiver, audiences.own(), taken(event.detail(), null), Occasion.SILENCE)
-                                .skipped("the incident is acknowledged with its cause"));
+                        new Notice(receiver, audiences.own(), taken(event.detail(), null), Occasion.SILENCE));
             }
         }
     }

@@ -27,7 +27,7 @@ public record RouteEvent(String team, Kind kind, Set<String> names, String detai
         SILENCED,
         /** The alert has got other labels, and was routed to the names until then. */
         RELABELLED,
-        /** The alert has got its incident back from a cause that has ended, which leaves the incident acknowledged. */
+        /** The alert has got its incident back from a cause that has ended. */
         INCIDENT_RETURNED
     }
 

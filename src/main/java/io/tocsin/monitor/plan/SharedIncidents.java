@@ -64,6 +64,9 @@ public final class SharedIncidents {
 
         private boolean joined;
 
+        /** The id of the cause that has given it back; null if none has. The alert that has it again acknowledges it. */
+        private String returnedBy;
+
         void put(Life life) {
             Alert alert = life.alert();
             Set<String> answered = life.tracking().affected().stream()
@@ -181,6 +184,12 @@ public final class SharedIncidents {
         group.put(first);
     }
 
+    /** Notes that an alert has got its incident back from a cause, whose end must then leave that incident alone. */
+    public void returned(Life first, String causeId) {
+        share(first);
+        members.get(first.alert().incidentId()).returnedBy = causeId;
+    }
+
     /** The same alert, which says that its incident is that of others too, if they have joined it. */
     public Life shared(Life life) {
         Alert alert = life.alert();
@@ -245,7 +254,10 @@ public final class SharedIncidents {
         // are
         // acknowledged, the last acknowledgement was sent.
         boolean ackWasSkipped = acknowledged > 0 && !(one.alert().acknowledged() && acknowledged == others);
-        if (others > 0 && paging == 0 && (pages(one.alert()) || ackWasSkipped)) {
+        if (others > 0
+                && paging == 0
+                && !one.alertId().equals(group.returnedBy)
+                && (pages(one.alert()) || ackWasSkipped)) {
             return one.as(
                     ChangeKind.ACKNOWLEDGED, one.detail() + "; the rest of the incident is acknowledged or suppressed");
         }

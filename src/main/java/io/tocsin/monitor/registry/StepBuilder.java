@@ -91,6 +91,9 @@ public final class StepBuilder {
     /** Transitions whose notifications are planned already. */
     private final Set<Transition> plannedFor = new HashSet<>();
 
+    /** By alert, the last revision of those notifications. */
+    private final Map<String, Long> usedRevisions = new HashMap<>();
+
     private final List<Notification> notifications = new ArrayList<>();
 
     /** The escalations of each alert and of the teams that it affects, with the rule or row behind each. */
@@ -252,9 +255,12 @@ public final class StepBuilder {
         return routeEvents.getOrDefault(alertId, List.of());
     }
 
-    /** Whether an alert has got a new revision in this step. */
-    public boolean hasRevision(String alertId) {
-        return alerts.containsKey(alertId) && !alerts.get(alertId).changes.isEmpty();
+    /** Whether an alert has got a revision in this step that no notification has used yet. */
+    public boolean hasRevision(Alert alert) {
+        ChangedAlert changed = alerts.get(alert.id());
+        return changed != null
+                && !changed.changes.isEmpty()
+                && usedRevisions.getOrDefault(alert.id(), 0L) < alert.revision();
     }
 
     /** Notes that the rules may route an alert to other receivers than before. */
@@ -266,6 +272,7 @@ public final class StepBuilder {
     public void planned(List<Transition> transitions, List<Notification> planned) {
         plannedFor.addAll(transitions);
         notifications.addAll(planned);
+        planned.forEach(one -> usedRevisions.merge(one.alertId(), one.revision(), Math::max));
     }
 
     /** Notes the transitions of an alert that are there for its stand-ins, and notify no one else. */

@@ -7,8 +7,11 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
+import io.tocsin.model.Outage;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Transition;
+import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Signal;
@@ -108,6 +111,7 @@ public final class AlertSuppressor implements AlertFollower {
         if (!changed.transitions().isEmpty()) {
             suppress(key, changed.transitions().get(0).cause(), now);
             reconsiderConsequences(changed.transitions(), now);
+            reviewOutageAbove(alert);
         } else if (alert.suppression() != null) {
             suppress(key, cause, now);
         }
@@ -141,6 +145,20 @@ public final class AlertSuppressor implements AlertFollower {
             } else if (Suppression.isConsequence(alert) && !alert.suppression().awaitsReading()) {
                 shown.show(alert);
             }
+        }
+    }
+
+    /** A place holds an outage back only while its responses cover all critical losses. One look in the next round does for all of them. */
+    private void reviewOutageAbove(Alert alert) {
+        if (alert.severity() == Severity.CRITICAL && alert.node() != null && Suppression.isConsequence(alert)) {
+            session.concluded().causes(alert.id()).stream()
+                    .map(alerts::life)
+                    .filter(cause ->
+                            cause != null && Outage.isAbout(cause.alert()) && Suppression.isConsequence(cause.alert()))
+                    .filter(outage -> CauseChain.from(outage, alerts::life).members().stream()
+                            .skip(1)
+                            .anyMatch(above -> !above.tracking().responses().isEmpty()))
+                    .forEach(outage -> shown.show(outage.alert()));
         }
     }
 

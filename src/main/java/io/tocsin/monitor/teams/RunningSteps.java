@@ -10,6 +10,8 @@ import io.tocsin.monitor.escalation.StepProgress;
 import io.tocsin.monitor.registry.AlertRegistry;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Keeps the times of a team's steps when another alert begins to speak for its consequences. Suppose that a switch fails at 03:00, a team
@@ -22,8 +24,9 @@ import java.util.Comparator;
  *   <li>a critical consequence that has escalated by itself until now.
  * </ol>
  *
- * Those whom the earlier steps have notified are not woken again for the new cause. So if the last of these steps is more than
- * {@link Episode#LONGEST_GAP} ago, the team starts at level 0: yesterday's call about a disk does not stand for today's outage.
+ * The names in the steps that were taken hear of the new cause, because the outbox skips what still waits for an alert that is held back.
+ * If the last of these steps is more than {@link Episode#LONGEST_GAP} ago, the team starts at level 0 instead: yesterday's call about a disk
+ * is no reason to wake the boss at once for today's outage.
  */
 record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
 
@@ -50,7 +53,7 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
                 && team.ack() == null
                 && team.level() <= inherited.level()
                 && !inherited.origin().isAfter(StepProgress.of(team).origin());
-        return isEarlier && isRecent(inherited) ? goingOn(team, inherited) : team;
+        return isEarlier && isRecent(inherited) ? inherited.applyTo(team) : team;
     }
 
     /** The schedule of the cause itself, in which the rows that it shares with such consequences count from when those began. */
@@ -64,7 +67,7 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
                                     && !earlier.waits()
                                     && row.doneMillis() == Schedule.Row.NOTHING_DONE
                                     && earlier.since().isBefore(row.since())
-                            ? earlier
+                            ? new Schedule.Row(row.key(), row.names(), earlier.since(), row.doneMillis(), Set.of())
                             : row;
                 })
                 .toList());
@@ -79,7 +82,9 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
                 .map(this::interruptedSteps)
                 .filter(steps -> steps != null && (comesAndGoes || !hasRun && isRecent(steps)))
                 .min(Comparator.comparing(StepProgress::origin))
-                .map(steps -> goingOn(team, steps))
+                .map(steps -> steps.applyTo(team))
+                // each release pages those names again, so they are not woken for each return of the cause too
+                .map(going -> comesAndGoes ? going.with(going.schedule().withEscalated(Map.of())) : going)
                 .orElse(team);
     }
 
@@ -96,10 +101,5 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
 
     private boolean isRecent(StepProgress steps) {
         return steps.level() == 0 || Episode.isWithinGap(steps.levelSince(), now);
-    }
-
-    private static AffectedTeam goingOn(AffectedTeam team, StepProgress steps) {
-        return steps.applyTo(team)
-                .with(steps.schedule().withEscalated(team.schedule().escalated()));
     }
 }

@@ -55,7 +55,7 @@ class NotificationPlannerTest {
             Life life, List<Transition> transitions, Set<String> routes, Recipients recipients, Set<String> updating) {
         AlertChange change = new AlertChange(life, transitions, List.of(), null, !transitions.isEmpty());
         Notices notices =
-                new Notices(life, change, routes, recipients, new ReceiverKinds(NONE, updating, any -> false), NOW);
+                new Notices(life, change, routes, recipients, new ReceiverTraits(NONE, updating, any -> false), NOW);
         new NotificationPlanner(notices, NONE, any -> false).plan();
         return Addressing.address(notices, updating::contains, any -> ChangeFilter.MESSAGES, (cause, team) -> cause);
     }

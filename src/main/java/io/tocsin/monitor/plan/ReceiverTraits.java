@@ -11,9 +11,9 @@ import java.util.function.Predicate;
  * @param updateInPlace the names of those that show further consequences in an earlier message or incident
  * @param isPhone whether each message of a receiver is a call, an SMS or a push
  */
-public record ReceiverKinds(Set<String> keepIncidents, Set<String> updateInPlace, Predicate<String> isPhone) {
+public record ReceiverTraits(Set<String> keepIncidents, Set<String> updateInPlace, Predicate<String> isPhone) {
     /** Takes every receiver for a plain chat. */
-    public static final ReceiverKinds CHATS = new ReceiverKinds(Set.of(), Set.of(), any -> false);
+    public static final ReceiverTraits CHATS = new ReceiverTraits(Set.of(), Set.of(), any -> false);
 
     /** Whether a receiver goes on calling until somebody responds. A push topic that a team shares does not. */
     boolean expectsAnswer(String receiver, Recipients recipients) {
