@@ -83,7 +83,9 @@ final class AnswersStopTheirOwn implements Invariant {
             History speakerNow = now == null ? null : manual.transcript.speaker(now, at);
             Map<Route, Integer> running = new HashMap<>();
             if (now != null && escalates(manual, acknowledgements, now, causesNow.keySet(), at)) {
+                boolean released = now == alert && speakerNow == now && manual.mayCause(speaker, now);
                 boolean goesOn = now == alert
+                        && !released
                         && (causesNow.equals(causes)
                                 || speakerNow == speaker && Objects.equals(causesNow.get(speaker), causes.get(speaker))
                                 || changesItsCause(manual, now, speaker, speakerNow, at));
@@ -156,7 +158,9 @@ final class AnswersStopTheirOwn implements Invariant {
                             || Exemptions.withStandIns(manual, alert, call.at()).stream()
                                             .anyMatch(one -> manual.mayShareAFault(call.alert(), one))
                                     && call.alert().endedAt > alert.firedAt)
-                    && manual.mayBeStep(call, alert, step)) {
+                    && (manual.mayBeStep(call, alert, step)
+                            || NobodyElseIsNotified.isRelease(call)
+                                    && !route.receivers().contains(name))) {
                 last = call.at();
                 asCause = !episode.contains(call.alert());
             }
