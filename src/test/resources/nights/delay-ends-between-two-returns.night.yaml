@@ -1,4 +1,4 @@
-# The delay of a row ends while its problem is briefly normal. The steps must still count from then.
+# The delay of a row ends while its problem is briefly normal. The row and its steps wait for the next bad reading.
 seed: 134
 installation:
   teams: [db, shop]

@@ -159,8 +159,7 @@ final class AnswersStopTheirOwn implements Invariant {
                                             .anyMatch(one -> manual.mayShareAFault(call.alert(), one))
                                     && call.alert().endedAt > alert.firedAt)
                     && (manual.mayBeStep(call, alert, step)
-                            || NobodyElseIsNotified.isRelease(call)
-                                    && !route.receivers().contains(name))) {
+                            || !route.receivers().contains(name) && isOnTheClockOfItsTeam(manual, call, step))) {
                 last = call.at();
                 asCause = !episode.contains(call.alert());
             }
@@ -175,5 +174,10 @@ final class AnswersStopTheirOwn implements Invariant {
         int first = nextOfQuorum && !manual.causes(alert, since).isEmpty() ? ofCause : step.after();
         int from = last < 0 ? since + first : Math.max(last + every, since + Math.max(step.after(), every));
         return new Span(Math.max(since, last + 1), from + ThreePromises.PATIENCE);
+    }
+
+    /** A step that a team has reached under another alert goes out with the news of its present cause. */
+    private static boolean isOnTheClockOfItsTeam(Manual manual, Message call, Row.Step step) {
+        return NobodyElseIsNotified.reasons(manual, call).stream().anyMatch(reason -> step.equals(reason.step()));
     }
 }

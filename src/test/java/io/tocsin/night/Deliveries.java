@@ -36,11 +36,20 @@ final class Deliveries {
         return manual.night.isEverSlow(message.receiver());
     }
 
+    /** A contact method gets one reminder for all its alerts, when that of any of them is due. */
+    boolean isTimeFor(Message reminder) {
+        return attempts().stream()
+                .anyMatch(one -> one.reminds()
+                        && one.decidedAt() == reminder.decidedAt()
+                        && one.receiver().equals(reminder.receiver())
+                        && isDue(one));
+    }
+
     /**
      * Whether the contact method of a reminder has an interval, which has passed since the previous reminder. The first one after a change of
      * shift goes to all methods of the new person.
      */
-    boolean isTimeFor(Message reminder) {
+    private boolean isDue(Message reminder) {
         Optional<Message> previous = attempts().stream()
                 .takeWhile(one -> one != reminder)
                 .filter(one -> one.reminds()

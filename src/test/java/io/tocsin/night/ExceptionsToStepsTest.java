@@ -49,6 +49,14 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void delayWaitsOnlyForTheNextBadReading() {
+        assertFinds(
+                kept("delay-ends-between-two-returns"),
+                "a returning problem misses a step",
+                later(90, to("shop-lead-phone")));
+    }
+
+    @Test
     void releasedConsequenceStartsItsStepsOnce() {
         row("shop", "shop-chat", step("db-lead", 600, 0));
         die(600, 900, "n1");

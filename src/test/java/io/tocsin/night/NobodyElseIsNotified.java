@@ -106,7 +106,7 @@ final class NobodyElseIsNotified implements Invariant {
         boolean called = manual.transcript.messages.stream()
                 .anyMatch(call -> (call.calls() || call != news && call.sent().isQuiet())
                         && call.at() <= news.at()
-                        && call.receiver().equals(news.receiver())
+                        && Installation.person(call.receiver()).equals(Installation.person(news.receiver()))
                         && (call.thread().equals(news.thread()) || manual.mayCause(news.alert(), call.alert())));
         return called
                         || manual.deliveries.mayStandIn(news)

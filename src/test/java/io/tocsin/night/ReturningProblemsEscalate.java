@@ -213,6 +213,12 @@ final class ReturningProblemsEscalate implements Invariant {
         private Optional<Violation> pass(Set<Route> routes, Span seconds) {
             for (Route route : routes) {
                 since.putIfAbsent(route, seconds.from() + route.delay());
+                // a delay does not end while the readings are normal
+                if (route.delay() > 0
+                        && since.get(route) < seconds.from()
+                        && !manual.readings.isBad(alertAt(since.get(route)), since.get(route))) {
+                    since.put(route, seconds.from());
+                }
                 for (Row.Step step : route.steps()) {
                     for (String name : step.to()) {
                         Call call = new Call(route, step, name, due(route, step, name, seconds.from()));
