@@ -255,7 +255,7 @@ final class Acknowledgements {
         if (ack.sight().team() != null) {
             return answered.at(given).namedNodes().stream().allMatch(node -> isOfItsTeam(ack.sight(), node, given));
         }
-        return mayBeOnRoute(ack, answered, given)
+        return manual.mayBeOnRoute(ack.receiver(), answered, given)
                 || manual.withConsequences(answered, given).stream()
                         .filter(other -> other.isCritical(given) && wasNamed(other, answered, given))
                         .noneMatch(other -> manual.isOn(teamRoutes(answered, other, given), ack.receiver()));
@@ -282,15 +282,7 @@ final class Acknowledgements {
         if (ack.sight().team() != null) {
             return mayRespondFor(ack.sight(), alert);
         }
-        return manual.moments(ack.span().from(), at).stream().anyMatch(moment -> mayBeOnRoute(ack, alert, moment));
-    }
-
-    /** Somebody who covers a shift is on the routes of that rota meanwhile. */
-    private boolean mayBeOnRoute(Acknowledgement ack, History alert, int at) {
-        Set<Route> routes = manual.standing(alert, at).possibleRoutes();
-        return manual.isOn(routes, ack.receiver())
-                || routes.stream()
-                        .flatMap(route -> route.names().stream())
-                        .anyMatch(name -> manual.leadsTo(name, Manual.phoneOf(ack.receiver()), at));
+        return manual.moments(ack.span().from(), at).stream()
+                .anyMatch(moment -> manual.mayBeOnRoute(ack.receiver(), alert, moment));
     }
 }

@@ -3,6 +3,7 @@ package io.tocsin.night;
 import io.tocsin.model.Alert;
 import io.tocsin.night.Transcript.History;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -100,10 +101,13 @@ final class Chains {
         return isWork && upstream(night, alert.node(), new HashSet<>()).contains(cause.node());
     }
 
-    /** Some nodes, and all on which they depend. */
-    static Set<String> withUpstream(Night night, List<String> nodes) {
+    /** Some nodes, those that depend on them, and all on which any of these depend. */
+    static Set<String> linkedWith(Night night, List<String> nodes) {
         Set<String> found = new HashSet<>(nodes);
-        nodes.forEach(node -> upstream(night, node, found));
+        for (Event.DependsOn label : night.all(Event.DependsOn.class)) {
+            Set<String> chain = upstream(night, label.node(), new HashSet<>(Set.of(label.node())));
+            found.addAll(Collections.disjoint(chain, nodes) ? Set.of() : chain);
+        }
         return found;
     }
 

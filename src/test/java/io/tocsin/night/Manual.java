@@ -585,6 +585,15 @@ final class Manual {
                 .anyMatch(person::equals);
     }
 
+    /** Somebody who covers a shift is on the routes of that rota meanwhile. */
+    boolean mayBeOnRoute(String receiver, History alert, int at) {
+        Set<Route> routes = standing(alert, at).possibleRoutes();
+        return isOn(routes, receiver)
+                || routes.stream()
+                        .flatMap(route -> route.names().stream())
+                        .anyMatch(name -> leadsTo(name, phoneOf(receiver), at));
+    }
+
     boolean isOfPrometheus(History alert) {
         return ofPrometheus.contains(alert.type());
     }
@@ -600,7 +609,7 @@ final class Manual {
                 || alert.type().equals("nodes_unreachable");
     }
 
-    /** Whether two alerts may be in one group of likely causes and consequences, as both are on one node or depend on it. */
+    /** Whether two alerts may be in one group of likely causes and consequences, as dependencies link their nodes. */
     boolean mayShareAFault(History one, History other) {
         return hasChains
                 && one != other
@@ -611,7 +620,7 @@ final class Manual {
 
     private Set<String> linkedNodes(History alert) {
         return linkedNodes.computeIfAbsent(
-                alert, any -> Chains.withUpstream(night, alert.node() == null ? scope(alert) : List.of(alert.node())));
+                alert, any -> Chains.linkedWith(night, alert.node() == null ? scope(alert) : List.of(alert.node())));
     }
 
     /** Whether an alert is open at the same time as another one with which it may be grouped, and which is no certain cause or consequence. */

@@ -123,7 +123,7 @@ final class NobodyElseIsNotified implements Invariant {
 
     private static boolean isInvolved(Manual manual, Message message, int at) {
         return manual.withConsequences(message.alert(), at).stream()
-                .anyMatch(one -> manual.isOn(manual.standing(one, at).possibleRoutes(), message.receiver()));
+                .anyMatch(one -> manual.mayBeOnRoute(message.receiver(), one, at));
     }
 
     /** All reasons for a call. What happens in the same second may have come before or after it. */
