@@ -1,6 +1,7 @@
 package io.tocsin.night;
 
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Suppression;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
@@ -83,7 +84,9 @@ final class AnswersStopTheirOwn implements Invariant {
             History speakerNow = now == null ? null : manual.transcript.speaker(now, at);
             Map<Route, Integer> running = new HashMap<>();
             if (now != null && escalates(manual, acknowledgements, now, causesNow.keySet(), at)) {
-                boolean released = now == alert && speakerNow == now && manual.mayCause(speaker, now);
+                boolean released = now == alert
+                        && Suppression.isConsequence(now.at(at - 1))
+                        && now.at(at).suppression() == null;
                 boolean goesOn = now == alert
                         && !released
                         && (causesNow.equals(causes)

@@ -118,8 +118,4 @@ abstract class BrokenTranscripts {
                 .map(Violation::kind)
                 .contains(kind);
     }
-
-    static Night kept(String name) {
-        return NightFile.read(KeptNightsTest.FOLDER.resolve(name + NightFile.SUFFIX));
-    }
 }

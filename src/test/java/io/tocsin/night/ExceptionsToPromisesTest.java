@@ -126,7 +126,7 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     @Test
     void buttonOfAReusedMessageCoversOnlyTheFollowersThatWereNamed() {
         assertFinds(
-                kept("button-of-a-reused-message"),
+                KeptNights.read("button-of-a-reused-message"),
                 NOT_SHOWN,
                 without(about("node_failure").and(between(800, 900))));
     }
@@ -158,7 +158,7 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
 
     @Test
     void warningDoesNotStandForARiseOutsideTheHours() {
-        assertFinds(kept("rise-outside-the-hours"), UNTOLD, without(Message::isCritical));
+        assertFinds(KeptNights.read("rise-outside-the-hours"), UNTOLD, without(Message::isCritical));
     }
 
     @Test

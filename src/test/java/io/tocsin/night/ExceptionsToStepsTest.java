@@ -51,7 +51,7 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     @Test
     void delayWaitsOnlyForTheNextBadReading() {
         assertFinds(
-                kept("delay-ends-between-two-returns"),
+                KeptNights.read("delay-ends-between-two-returns"),
                 "a returning problem misses a step",
                 later(90, to("shop-lead-phone")));
     }
@@ -145,6 +145,15 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void teamIsNotifiedAgainOnlyForItsFirstCriticalConsequence() {
+        row("shop", "shop-chat");
+        die(600, END, "n1");
+        fires(700, END, "AppDown", "shop");
+        fires(1200, END, "QueueStuck", "shop");
+        assertFinds(REPEATED, again(to("shop-chat"), "shop-chat", 500));
+    }
+
+    @Test
     void endOfASilenceCallsOnce() {
         row("db", "db-chat");
         die(600, END, "n1");
@@ -173,7 +182,7 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     @Test
     void deadServiceAffectsTheRouteOfItsCheckOnlyOnceThatFails() {
         assertFinds(
-                kept("failed-check-of-a-dead-service"),
+                KeptNights.read("failed-check-of-a-dead-service"),
                 OFF_THE_ROUTE,
                 later(-120, to("slack").and(about("redis_down"))));
     }

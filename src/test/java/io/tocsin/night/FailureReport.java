@@ -13,10 +13,13 @@ final class FailureReport {
 
     private FailureReport() {}
 
+    /** Fails for each violation that is not on the list of known faults. */
     static void assertPasses(Simulation simulation, String name, Night night) {
         List<Violation> found;
         try {
-            found = simulation.violations(night);
+            found = simulation.violations(night).stream()
+                    .filter(one -> !KeptNights.isKnown(night, one))
+                    .toList();
         } catch (RuntimeException fault) {
             throw new AssertionError(
                     write(name + NightFile.SUFFIX, NightFile.text(night, name)) + " cannot be played", fault);

@@ -244,7 +244,9 @@ final class NobodyElseIsNotified implements Invariant {
         }
         if (call.change() != ChangeKind.ESCALATED) {
             return (call.change() == ChangeKind.FIRED || call.change() == ChangeKind.ROUTED)
-                    && !wasAnsweredForOthers(manual, previous, call);
+                    && !wasAnsweredForOthers(manual, previous, call)
+                    && !(isForACriticalAlert(reasons, call)
+                            && !isForACriticalAlert(reasons(manual, previous), previous));
         }
         int before = previous.decidedAt();
         // a step that has waited for a bad reading or a release does not move its next repetition
@@ -268,6 +270,11 @@ final class NobodyElseIsNotified implements Invariant {
         return both.stream().allMatch(other -> other.route.equals(one.route) && other.step == one.step)
                 && one.step != null
                 && (one.step.every() == 0 || call.decidedAt() - previous.decidedAt() < one.step.every());
+    }
+
+    /** A team that has heard of a cause only for a warning is notified again for its first critical consequence. */
+    private static boolean isForACriticalAlert(List<Reason> reasons, Message call) {
+        return reasons.stream().anyMatch(reason -> reason.concerned().isCritical(call.decidedAt()));
     }
 
     /** Whether a receiver was told of an acknowledgement between two calls, while the alert itself had none. */

@@ -41,6 +41,9 @@ final class PreferencesHold implements Invariant {
         }
 
         private String fault(Message message, Event.ContactMethod method) {
+            if (endsAnUnsentWarning(message, method)) {
+                return "a warning that was over by the morning is sent";
+            }
             if (!message.calls()) {
                 boolean closes = message.change() == ChangeKind.RESOLVED || message.change() == ChangeKind.ACKNOWLEDGED;
                 return closes
@@ -61,6 +64,19 @@ final class PreferencesHold implements Invariant {
             return isFirstPlanned(message) && message.at() < waitsSince(message) + method.after()
                     ? "a method does not wait"
                     : null;
+        }
+
+        private boolean endsAnUnsentWarning(Message end, Event.ContactMethod method) {
+            return end.change() == ChangeKind.RESOLVED
+                    && end.shown()
+                    && !end.alert().isEverCritical()
+                    && manual.night.all(Event.QuietHours.class).stream()
+                            .anyMatch(hours -> hours.person().equals(method.person())
+                                    && hours.span().contains(end.decidedAt()))
+                    && manual.deliveries.attempts().stream()
+                            .filter(one -> one.tells()
+                                    && Installation.person(one.receiver()).equals(method.person()))
+                            .noneMatch(one -> one.alert() == end.alert() || manual.mayCause(end.alert(), one.alert()));
         }
 
         /** A colleague's escalation does not wait for the morning. */
