@@ -112,6 +112,8 @@ final class Acknowledgements {
                         .allMatch(route -> route.receivers().contains("slack"))
                 && manual.withConsequences(cause, at).stream()
                         .filter(other -> other != cause && other.isCritical(at) && wasNamed(other, cause, at))
+                        // a server that pages by itself is no consequence
+                        .filter(other -> other.at(at).suppression() != null)
                         .filter(other -> manual.standing(other, at).routes().stream()
                                 .anyMatch(route -> !route.names().isEmpty()))
                         .allMatch(other -> mayBeAnswered(other, at) || Exemptions.apply(manual, other, at));

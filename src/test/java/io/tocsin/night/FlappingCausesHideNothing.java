@@ -130,14 +130,19 @@ final class FlappingCausesHideNothing implements Invariant {
                 .findFirst()
                 // with a row that says nobody, the first message is a step of an alert that was let through minutes ago
                 .filter(call -> call.change() != ChangeKind.ESCALATED || NobodyElseIsNotified.isRelease(call))
-                // the same holds when the hours of such a row end, or its alert comes to affect a team
-                .filter(call -> call.decidedAt() == alert.firedAt
-                        || alert.at(call.decidedAt() - 1).suppression() != null
-                        || manual.standing(alert, call.decidedAt() - 1).routes().stream()
-                                .anyMatch(route -> !route.receivers().isEmpty()))
+                .filter(call -> !wasLetThroughQuietly(manual, alert, call.decidedAt() - 1))
                 .filter(call -> manual.transcript.alerts.values().stream()
                         .anyMatch(cause -> isSureCause(cause, alert) && explains(manual, cause, call)))
                 .map(call -> Violation.unwanted("a consequence is notified too early", call));
+    }
+
+    /** Whether an alert stands by itself without a message, as it is acknowledged or routed to nobody. */
+    private static boolean wasLetThroughQuietly(Manual manual, History alert, int at) {
+        return alert.isOpen(at)
+                && alert.at(at).suppression() == null
+                && (alert.at(at).acknowledged()
+                        || manual.standing(alert, at).routes().stream()
+                                .allMatch(route -> route.receivers().isEmpty()));
     }
 
     private static boolean isSureCause(History cause, History alert) {

@@ -137,6 +137,7 @@ final class ReturningProblemsEscalate implements Invariant {
         private boolean isInterrupted(History alert, int at) {
             return !alert.isCritical(at)
                     || manual.standing(alert, at).possiblySilenced()
+                    || manual.transcript.pressedSilences.stream().anyMatch(pressed -> pressed.matches(alert, at))
                     || acknowledgements.mayCover(alert, at)
                     || causes.stream()
                             .anyMatch(cause -> cause.isOpen(at)
