@@ -8,6 +8,7 @@ import io.tocsin.model.EffectsText;
 import io.tocsin.model.GroupLink;
 import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
+import io.tocsin.model.LastWord;
 import io.tocsin.model.Life;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -262,7 +264,31 @@ public final class AlertGroups {
                 && Objects.equals(other.alert().incidentId(), life.alert().incidentId());
     }
 
+    /** A follower may have opened the shared incident at a receiver of its own, such as that of a team. Its leader then has to end it there. */
+    private void leaveToLeader(Life life) {
+        Life leader = alerts.life(life.link().leaderId());
+        if (leader == null || !isInIncident(leader, life)) {
+            return;
+        }
+        Tracking old = leader.tracking();
+        Set<String> heard = new HashSet<>(old.heard());
+        Map<String, LastWord> words = new HashMap<>(old.paging().lastWords());
+        for (String receiver : life.tracking().heard()) {
+            if (keepsIncidents.test(receiver) && heard.add(receiver)) {
+                words.put(
+                        receiver,
+                        new LastWord(LastWord.Kind.LAPSED, life.alert().severity()));
+            }
+        }
+        if (heard.size() > old.heard().size()) {
+            Tracking more = old.withReceivers(heard, old.passedOver(), old.reminders())
+                    .with(old.paging().withLastWords(words));
+            store(new Life(leader.alert(), more, leader.because()));
+        }
+    }
+
     private Life withOwnIncident(Life life) {
+        leaveToLeader(life);
         Alert alert = life.alert();
         Tracking old = life.tracking();
         Set<String> heard = new HashSet<>(old.heard());

@@ -6,10 +6,12 @@ import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertPhase;
+import io.tocsin.model.AlertState;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Cause;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Life;
+import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.escalation.AnswerSource;
 import io.tocsin.monitor.escalation.EscalationPlanner;
@@ -123,7 +125,7 @@ public final class RequestedEscalations {
         for (Request request : requests) {
             String twice = request.justDone();
             if (twice != null || request.toNext()) {
-                return twice;
+                return twice == null ? request.failure : twice;
             }
         }
         return "there is no one else to escalate to";
@@ -145,6 +147,9 @@ public final class RequestedEscalations {
         private final Recipients present = recipients.get();
         private final Set<String> heard;
         private final Signal.Withdraw withdrawal;
+
+        /** Why it has reached nobody although it was accepted; otherwise null. */
+        private String failure;
 
         Request(String alertId, String team, String by, Set<Ack> acks, Instant now) {
             this.acks = acks;
@@ -192,7 +197,7 @@ public final class RequestedEscalations {
             if (twice == null) {
                 reach(name);
             }
-            return twice;
+            return twice == null ? failure : twice;
         }
 
         /** Returns whether there was someone to escalate to. */
@@ -292,12 +297,26 @@ public final class RequestedEscalations {
             }
         }
 
+        /** An alert may become a consequence as its acknowledgement ends, as when a server joins its outage again. */
+        private void reachThroughCause(Life life, Level level) {
+            Life cause = CauseChain.from(life, alerts::life).top();
+            if (cause.phase().mayBePassedOn() && cause.alert().state() == AlertState.FIRING) {
+                escalator.reach(cause, escalations.inserted(escalations.of(cause), level.names(), by, now), now);
+            } else {
+                failure = "the acknowledgement has ended, but nobody was notified, as the alert is held back now: "
+                        + life.alert().suppression().text();
+            }
+        }
+
         private void reach(Level level) {
             Progress route = progress();
             Set<String> reached = others(route, level.names());
             reached.removeAll(heard);
             last.put(route.alert().id(), new Done(now, by, present.text(level.names(), now), reached));
-            if (team == null) {
+            Life life = alerts.life(alertId);
+            if (!life.phase().mayNotify()) {
+                reachThroughCause(life, level);
+            } else if (team == null) {
                 escalator.reach(alerts.life(alertId), level, now);
             } else {
                 teamResponses.reach(alerts.life(alertId), team, level, now);
