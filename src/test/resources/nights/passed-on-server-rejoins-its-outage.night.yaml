@@ -1,4 +1,4 @@
-# Somebody passes an acknowledged server to a colleague, and it becomes a consequence of its outage again. Its route is paged, but the colleague is not.
+# Somebody passes an acknowledged server to a colleague, and it becomes a consequence of its outage again. The colleague must be called.
 seed: 812712
 installation:
   teams: [db, shop, web]

@@ -161,8 +161,7 @@ final class AnswersStopTheirOwn implements Invariant {
                             || Exemptions.withStandIns(manual, alert, call.at()).stream()
                                             .anyMatch(one -> manual.mayShareAFault(call.alert(), one))
                                     && call.alert().endedAt > alert.firedAt)
-                    && (manual.mayBeStep(call, alert, step)
-                            || !route.receivers().contains(name) && isOnTheClockOfItsTeam(manual, call, step))) {
+                    && (manual.mayBeStep(call, alert, step) || isOnTheClockOfItsTeam(manual, call, step))) {
                 last = call.at();
                 asCause = !episode.contains(call.alert());
             }

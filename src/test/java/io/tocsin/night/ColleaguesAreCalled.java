@@ -1,6 +1,7 @@
 package io.tocsin.night;
 
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import java.util.Optional;
 
@@ -15,17 +16,20 @@ final class ColleaguesAreCalled implements Invariant {
     public Optional<Violation> check(Manual manual) {
         return manual.transcript.passedOn.stream()
                 .filter(request -> manual.transcript.planned.stream()
-                        .noneMatch(one ->
-                                one.alertId().equals(request.alert().first.id())
-                                        && Installation.person(one.receiver()).equals(request.to())
-                                        && one.change() == ChangeKind.ESCALATED
-                                        && one.state() == NotificationState.PENDING
-                                        && Span.second(one.createdAt()) == request.at()))
+                        .noneMatch(one -> isAbout(manual, one, request)
+                                && Installation.person(one.receiver()).equals(request.to())
+                                && one.change() == ChangeKind.ESCALATED
+                                && one.state() == NotificationState.PENDING
+                                && Span.second(one.createdAt()) == request.at()))
                 .map(request -> Violation.missing(
                         "a colleague is not called",
                         request.toString(),
                         request.to(),
                         new Span(request.at(), request.at())))
                 .findFirst();
+    }
+
+    private static boolean isAbout(Manual manual, Notification call, Transcript.PassedOn request) {
+        return manual.passed(request).anyMatch(alert -> alert.first.id().equals(call.alertId()));
     }
 }

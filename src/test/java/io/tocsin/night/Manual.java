@@ -594,6 +594,12 @@ final class Manual {
                         .anyMatch(name -> leadsTo(name, phoneOf(receiver), at));
     }
 
+    /** The alert that is passed to a colleague, and its cause if it becomes a consequence as its acknowledgement ends. */
+    Stream<History> passed(Transcript.PassedOn request) {
+        return Stream.of(request.alert(), transcript.speaker(request.alert(), request.at()))
+                .filter(one -> one == request.alert() || mayCause(one, request.alert()));
+    }
+
     boolean isOfPrometheus(History alert) {
         return ofPrometheus.contains(alert.type());
     }

@@ -45,7 +45,7 @@ final class NobodyElseIsNotified implements Invariant {
                 || !manual.deliveries.isSlow(call) && isSilenced(manual, alert, call.at() - 6, call.at())) {
             return "a silenced alert calls";
         }
-        if (wasAskedFor(manual, call) || manual.deliveries.mayStandIn(call)) {
+        if (wasAskedFor(manual, call) || wasAskedForAConsequence(manual, call) || manual.deliveries.mayStandIn(call)) {
             return null;
         }
         List<Reason> reasons = reasons(manual, call);
@@ -66,11 +66,19 @@ final class NobodyElseIsNotified implements Invariant {
     /** A colleague to whom an alert was passed on is on its route from then on, and the route hears of that at once. */
     static boolean wasAskedFor(Manual manual, Message call) {
         return manual.transcript.passedOn.stream()
-                .filter(request -> manual.episodes.first(request.alert()) == manual.episodes.first(call.alert())
+                .filter(request -> manual.passed(request).anyMatch(manual.episodes.of(call.alert())::contains)
                         && request.at() <= call.decidedAt())
                 .anyMatch(request -> manual.wentTo(call, request.to())
                         || request.at() == call.decidedAt()
                                 && (isInvolved(manual, call, request.at()) || wasEscalatedTo(manual, call)));
+    }
+
+    /** Such a colleague is in the team of that alert when it gets a cause. */
+    private static boolean wasAskedForAConsequence(Manual manual, Message call) {
+        return manual.transcript.passedOn.stream()
+                .filter(request -> request.at() <= call.decidedAt() && manual.wentTo(call, request.to()))
+                .flatMap(request -> manual.episodes.of(request.alert()).stream())
+                .anyMatch(alert -> alert.isOpen(call.decidedAt()) && manual.mayCause(call.alert(), alert));
     }
 
     /** Whether a step has called a name that the shipped escalation or a present row has: it hears that no one works on it. */
@@ -103,7 +111,7 @@ final class NobodyElseIsNotified implements Invariant {
 
     /** An acknowledgement or an end may go at any hour to whoever is or was involved. */
     private static String wrongNews(Manual manual, Message news) {
-        boolean called = manual.transcript.messages.stream()
+        boolean called = Stream.concat(manual.transcript.messages.stream(), manual.transcript.refusals.stream())
                 .anyMatch(call -> (call.calls() || call != news && call.sent().isQuiet())
                         && call.at() <= news.at()
                         && Installation.person(call.receiver()).equals(Installation.person(news.receiver()))

@@ -33,7 +33,7 @@ final class ReturnsWakeNobodyElse implements Invariant {
     private static String fault(Manual manual, Message call) {
         History alert = call.alert();
         int at = call.decidedAt();
-        if (manual.readings.normalFor(alert, at) > 0) {
+        if (manual.readings.normalFor(alert, manual.deliveries.isHandedOver(call) ? call.at() : at) > 0) {
             return "an alert escalates while its readings are normal";
         }
         if (alert.flaps(at - 1)
