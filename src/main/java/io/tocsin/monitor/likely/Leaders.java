@@ -75,7 +75,7 @@ public final class Leaders {
         Life present = alerts.life(life.link().leaderId());
         boolean stays = present != null
                 && goesOnLeading(present, life, now)
-                && (life.link().released() || candidates(life).anyMatch(path -> last(path) == present));
+                && (life.link().released() || isLinked(life, present));
         return stays
                 ? present
                 : candidates(life)
@@ -85,6 +85,13 @@ public final class Leaders {
                         .map(Leaders::last)
                         .findFirst()
                         .orElse(null);
+    }
+
+    /** A late cause joins only a leader with no more names than its own. It stays when that leader escalates, and so gains names. */
+    private boolean isLinked(Life follower, Life leader) {
+        Stream<Life> linked = Stream.of(true, false)
+                .flatMap(causes -> (causes ? links.causes(follower) : links.consequences(follower)).stream());
+        return paths(follower, linked).anyMatch(path -> last(path) == leader);
     }
 
     /** Whether a leader would go on paging for a follower, as long as the two are linked. */
@@ -116,6 +123,10 @@ public final class Leaders {
                                 && other.alert().id().compareTo(life.alert().id()) < 0)
                 : Stream.of(true, false)
                         .flatMap(causes -> causes ? links.causes(life).stream() : announcedConsequences(life));
+        return paths(life, linked);
+    }
+
+    private Stream<List<Life>> paths(Life life, Stream<Life> linked) {
         return linked.map(this::path)
                 .filter(path -> !path.isEmpty()
                         && path.stream()
