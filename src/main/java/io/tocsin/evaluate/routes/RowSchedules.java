@@ -64,7 +64,9 @@ public final class RowSchedules {
             Instant from = Collections.max(List.of(row.since(), now.minus(Episode.LONGEST_GAP)));
             Instant applies = holdsSince(
                     alert, some -> some.stream().anyMatch(one -> one.key().equals(row.key())), from, now);
-            return applies.isAfter(from) && !row.waits()
+            // a step that was taken early in the present hours also puts the start of its row before them
+            boolean hasRun = schedule.escalated().values().stream().anyMatch(at -> !at.isBefore(applies));
+            return applies.isAfter(from) && !hasRun && !row.waits()
                     ? new Schedule.Row(row.key(), row.names(), applies, Schedule.Row.NOTHING_DONE, Set.of())
                     : row;
         });

@@ -11,6 +11,7 @@ import io.tocsin.monitor.registry.AlertRegistry;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -56,8 +57,32 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
         return isEarlier && isRecent(inherited) ? inherited.applyTo(team) : team;
     }
 
-    /** The schedule of the cause itself, in which the rows that it shares with such consequences count from when those began. */
-    Schedule inheriting(Schedule own, StepProgress inherited) {
+    /**
+     * The schedule of the cause itself, in which the steps that it shares with a team count from when they began under another cause. That
+     * may also be the own route of a switch or an outage which a new cause holds back.
+     */
+    Schedule inheriting(Schedule own, ConsequenceIndex.Team members) {
+        Schedule schedule = members.inherited == null ? own : withEarlierRows(own, members.inherited);
+        if (cause.alert().level() > 0 || !cause.tracking().heard().isEmpty()) {
+            return schedule;
+        }
+        for (String id : members.consequences) {
+            StepProgress steps = alerts.life(id).alert().node() == null ? interruptedSteps(id) : null;
+            if (steps != null && steps.level() == 0) {
+                schedule = withEarlierRows(schedule, steps);
+                Instant since =
+                        Objects.requireNonNullElse(steps.schedule().ladder().since(), steps.levelSince());
+                if (!members.firstEscalation.isEmpty()
+                        && since.isBefore(Objects.requireNonNullElse(
+                                schedule.ladder().since(), cause.alert().levelSince()))) {
+                    schedule = schedule.with(new Schedule.Ladder(0, since));
+                }
+            }
+        }
+        return schedule;
+    }
+
+    private Schedule withEarlierRows(Schedule own, StepProgress inherited) {
         return own.withRows(own.rows().stream()
                 .map(row -> {
                     Schedule.Row earlier = inherited.schedule().row(row.key());

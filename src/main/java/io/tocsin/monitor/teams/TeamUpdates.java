@@ -169,8 +169,8 @@ public final class TeamUpdates {
                 boolean runs = stored != null && stored.running();
                 AffectedTeam.TeamRoute route = route(members, sample.alert(), stored);
                 AffectedTeam before = runs ? stored : predecessor(members.key, route);
-                if (announced && members.inherited != null && route.severity() == alert.severity()) {
-                    ownSchedule = steps.inheriting(ownSchedule, members.inherited);
+                if (announced && route.severity() == alert.severity()) {
+                    ownSchedule = steps.inheriting(ownSchedule, members);
                 }
                 if (!announced
                         || !isNeeded(members, route)
