@@ -103,7 +103,7 @@ final class Acknowledgements {
         });
     }
 
-    /** A cause with the default routing pauses while the teams of all its critical consequences have acknowledged. */
+    /** A cause with the default routing pauses while the teams of all its critical consequences have acknowledged, or wait for a delay. */
     boolean mayBePaused(History cause, int at) {
         return manual.transcript.acknowledgements.stream()
                         .anyMatch(
@@ -115,7 +115,7 @@ final class Acknowledgements {
                         // a server that pages by itself is no consequence
                         .filter(other -> other.at(at).suppression() != null)
                         .filter(other -> manual.standing(other, at).routes().stream()
-                                .anyMatch(route -> !route.names().isEmpty()))
+                                .anyMatch(route -> !route.names().isEmpty() && at >= other.firedAt + route.delay()))
                         .allMatch(other -> mayBeAnswered(other, at) || Exemptions.apply(manual, other, at));
     }
 

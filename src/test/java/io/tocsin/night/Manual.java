@@ -543,11 +543,20 @@ final class Manual {
         return call.change() == ChangeKind.ESCALATED
                 || call.at() >= fired + step.after()
                 || bringsTeamBack(call, step)
+                || isBroughtForward(call, alert)
                 || call.reminds()
                         && planned().stream()
                                 .anyMatch(one -> one.change() == ChangeKind.ESCALATED
                                         && one.alert() == call.alert()
                                         && one.at() == call.decidedAt());
+    }
+
+    /** If nobody can stand in for a person who cannot be reached, the next step goes out with the first message. */
+    private boolean isBroughtForward(Transcript.Message call, History alert) {
+        return deliveries.mayStandIn(call)
+                && standing(alert, call.decidedAt()).routes().stream()
+                        .flatMap(route -> route.receivers().stream())
+                        .noneMatch(name -> wentTo(call, name));
     }
 
     /**
