@@ -1,4 +1,4 @@
-# A likely cause follows the alert that paged first. Ten minutes after that page it pages by itself, and its steps start again.
+# A likely cause follows the alert that paged first. It must stay in that group when its leader escalates.
 seed: 810848
 installation:
   teams: [db, shop, web]

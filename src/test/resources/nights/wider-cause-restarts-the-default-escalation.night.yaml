@@ -1,4 +1,4 @@
-# A wider cause takes over from a switch, and both have the default escalation. Its levels start again, also for the affected teams.
+# A wider cause takes over from a switch, and both have the default escalation. Its levels must keep their times.
 seed: 812261
 installation:
   teams: [db, shop]

@@ -89,6 +89,7 @@ final class AnswersStopTheirOwn implements Invariant {
                         && now.at(at).suppression() == null;
                 boolean goesOn = now == alert
                         && !released
+                        && !pagesAfterARepair(manual, now, at)
                         && (causesNow.equals(causes)
                                 || speakerNow == speaker && Objects.equals(causesNow.get(speaker), causes.get(speaker))
                                 || changesItsCause(manual, now, speaker, speakerNow, at));
@@ -119,6 +120,16 @@ final class AnswersStopTheirOwn implements Invariant {
                         .allMatch(one -> manual.mayCause(one, alert)
                                 && one.isOpen(at)
                                 && Collections.disjoint(manual.standing(one, at).possibleRoutes(), routes));
+    }
+
+    /** What outlasts the repair of its group pages again from level 0, which may be within the resolve delay of the repaired alert. */
+    private static boolean pagesAfterARepair(Manual manual, History alert, int at) {
+        return manual.transcript.alerts.values().stream()
+                        .anyMatch(other -> at < other.endedAt
+                                && other.endedAt <= at + Span.MINUTE
+                                && manual.mayShareAFault(other, alert))
+                && manual.planned().stream()
+                        .anyMatch(one -> one.alert() == alert && one.at() == at && NobodyElseIsNotified.isRelease(one));
     }
 
     /** The causes of an alert, and the others of its group, also while it waits after their repair. */

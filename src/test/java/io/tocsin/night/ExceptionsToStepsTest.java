@@ -76,6 +76,14 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void alertThatOutlastsARepairStartsItsStepsOnce() {
+        row("db", "db-chat", step("db-lead", 600, 0));
+        fails(600, 900, "n1", Layer.CACHE);
+        fails(610, END, "n1", Layer.PROBE);
+        assertFinds(MISSED, later(120, to(LEAD)));
+    }
+
+    @Test
     void furtherAlertOfAGroupRestartsNoStep() {
         row("db", "db-chat", step("db-lead", 600, 0));
         fails(600, END, "n1", Layer.CACHE);

@@ -45,7 +45,9 @@ final class FlappingCausesHideNothing implements Invariant {
     static boolean mayLagBehind(Manual manual, History alert, int at) {
         return lag(manual, alert) > 0
                 && manual.transcript.alerts.values().stream()
-                        .filter(cause -> alert.firedAt <= cause.endedAt && cause.endedAt <= at)
+                        .filter(cause -> alert.firedAt <= cause.endedAt
+                                && (cause.endedAt <= at
+                                        || cause.flaps(at) && manual.readings.normalFor(cause, at) >= 0))
                         .anyMatch(cause -> manual.mayCause(cause, alert) && mayExplain(manual, cause, alert, at));
     }
 
