@@ -48,6 +48,10 @@ final class NobodyElseIsNotified implements Invariant {
         if (wasAskedFor(manual, call) || wasAskedForAConsequence(manual, call) || manual.deliveries.mayStandIn(call)) {
             return null;
         }
+        // the routes of an alert are known by the second, and not for a rise that is over within it
+        if (call.change() == ChangeKind.RAISED && call.isCritical() && !alert.isCritical(call.decidedAt())) {
+            return null;
+        }
         List<Reason> reasons = reasons(manual, call);
         if (reasons.isEmpty() && call.change() == ChangeKind.ACK_EXPIRED && wasEscalatedTo(manual, call)) {
             return null;
