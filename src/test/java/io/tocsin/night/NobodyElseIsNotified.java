@@ -77,11 +77,12 @@ final class NobodyElseIsNotified implements Invariant {
                                 && (isInvolved(manual, call, request.at()) || wasEscalatedTo(manual, call)));
     }
 
-    /** Such a colleague is in the team of that alert when it gets a cause. */
+    /** Such a colleague stays in the team when that alert, or a consequence of it, gets another cause. */
     private static boolean wasAskedForAConsequence(Manual manual, Message call) {
         return manual.transcript.passedOn.stream()
                 .filter(request -> request.at() <= call.decidedAt() && manual.wentTo(call, request.to()))
-                .flatMap(request -> manual.episodes.of(request.alert()).stream())
+                .flatMap(request -> manual.withConsequences(request.alert(), request.at()).stream())
+                .flatMap(alert -> manual.episodes.of(alert).stream())
                 .anyMatch(alert -> alert.isOpen(call.decidedAt()) && manual.mayCause(call.alert(), alert));
     }
 
