@@ -1,6 +1,5 @@
 package io.tocsin.night;
 
-import io.tocsin.model.Alert;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleProblems;

@@ -8,6 +8,7 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
 import io.tocsin.model.OutageResponse;
 import io.tocsin.model.ShownAlert;
+import io.tocsin.model.WayKind;
 import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.causes.LikelyLinks;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -111,8 +113,9 @@ public final class GroupResponses {
         agenda.answered(id);
         Life after = alerts.life(id);
         OutageResponse response = answered.tracking().group().response();
-        // the same person has had the messages about this alert too
-        OutageResponse own = given(after, response.matchers(), response.asOf());
+        // a button stands for its own messages, and any other response also for those about this alert
+        boolean isButton = ack.via() != null && !WayKind.of(ack.via()).equals(Optional.of(WayKind.SMS));
+        OutageResponse own = isButton ? response : given(after, response.matchers(), response.asOf());
         GroupState.Cover cover = coverOf(life, answered, cause != null);
         alerts.replaceAndStore(
                 after.with(after.tracking().group().answered(own, cover).waitingAfter(links.waitAfterCause(after))));

@@ -132,7 +132,7 @@ public final class GroupWording implements AlertFollower {
         List<Life> failing = Stream.of(above, below, named)
                 .flatMap(some -> some)
                 .filter(one -> one.alert().severity() == Severity.CRITICAL
-                        && one.phase().mayNotify()
+                        && (one.phase().mayNotify() || staysQuietAfterItsSilence(one.alert()))
                         && !one.tracking().isNormal())
                 .distinct()
                 .sorted(Comparator.comparing(links::placeInChain).reversed())
@@ -147,6 +147,10 @@ public final class GroupWording implements AlertFollower {
                 life.link().afterword(),
                 () -> EffectsText.notBack(failing.stream().map(Life::alert).toList(), life.alert()));
         return life.with(life.link().endingWith(waits ? text + ". You are notified again if that lasts" : text));
+    }
+
+    private static boolean staysQuietAfterItsSilence(Alert held) {
+        return held.acknowledged() && !held.suppression().isByAlert();
     }
 
     private static boolean pagesAfter(Life dependent, Life ended) {

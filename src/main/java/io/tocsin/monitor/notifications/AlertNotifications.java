@@ -37,6 +37,7 @@ import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.ClusterSnapshot;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -293,6 +294,9 @@ public final class AlertNotifications implements AlertFollower {
         Tracking old = life.tracking();
         Set<String> routed =
                 recipients.get().of(life.alert(), routing.routes(life), now).keySet();
+        if (Collections.disjoint(routed, incidentReceivers) && borrowed.giveBackTo(life, now)) {
+            return;
+        }
         Set<String> heard = new HashSet<>(old.heard());
         if (heard.removeIf(one -> incidentReceivers.contains(one) && !routed.contains(one))) {
             alerts.replaceAndStore(new Life(

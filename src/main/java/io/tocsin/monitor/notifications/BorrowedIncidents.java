@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * Gives an incident back when the cause that has taken it over ends. Suppose that an application pages, its server dies and takes the
  * incident, and the server comes back while the application is silenced and still fails. The incident then stays open until the application
- * has recovered. An alert that is released with the end of its cause needs none of this, as it opens a new incident at once.
+ * has recovered. An alert that is released with the end of its cause needs none of this if it opens a new incident at once.
  */
 final class BorrowedIncidents {
     private final AlertRegistry alerts;
@@ -63,15 +63,29 @@ final class BorrowedIncidents {
             Alert cause = ended.remove(id);
             Life life = alerts.life(id);
             if (failsWithoutItsIncident(life) && !isStillHeld(id)) {
-                String why = "its incident stays open, although " + Incident.name(cause) + " is over";
-                Alert holder = life.alert().in(Incident.of(life.alert()).withId(cause.incidentId()));
-                alerts.commandQuietly(life.with(holder), new Signal.Reroute(why, trigger), now);
-                alerts.step().routeEvent(id, new RouteEvent(null, RouteEvent.Kind.INCIDENT_RETURNED, why));
-                shared.returned(alerts.life(id), cause.id());
+                giveBack(life, cause, trigger, now);
                 any = true;
             }
         }
         return any;
+    }
+
+    /** The same for an alert that was just released, but is routed to no receiver that keeps incidents by now. Returns whether it has got one. */
+    boolean giveBackTo(Life released, Instant now) {
+        Alert cause = ended.remove(released.alert().id());
+        if (cause != null) {
+            giveBack(released, cause, Cause.READING, now);
+        }
+        return cause != null;
+    }
+
+    private void giveBack(Life life, Alert cause, Cause trigger, Instant now) {
+        String id = life.alert().id();
+        String why = "its incident stays open, although " + Incident.name(cause) + " is over";
+        Alert holder = life.alert().in(Incident.of(life.alert()).withId(cause.incidentId()));
+        alerts.commandQuietly(life.with(holder), new Signal.Reroute(why, trigger), now);
+        alerts.step().routeEvent(id, new RouteEvent(null, RouteEvent.Kind.INCIDENT_RETURNED, why));
+        shared.returned(alerts.life(id), cause.id());
     }
 
     /** Whether a cause may take the incident of an alert. It would wake nobody by one that is acknowledged, as a returned one is. */

@@ -28,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -212,6 +213,13 @@ public final class Acknowledgements {
             TeamAcks others = alert.teamAcks();
             return "alert " + alert.id() + " is not acknowledged"
                     + (others.given().isEmpty() ? "" : " for your team, only by " + others.people() + " for theirs");
+        }
+        // a second press on a reused message has given its cause an acknowledgement of its own
+        Set<String> authors = acks.stream().map(Ack::by).collect(Collectors.toSet());
+        for (Life cause = continuing(alert); cause != null; cause = continuing(cause.alert())) {
+            acksOf(teamsOf(cause, signal.by(), source, null)).stream()
+                    .filter(ack -> authors.contains(ack.by()))
+                    .forEach(acks::add);
         }
         withdraw(life, acks, signal, now);
         return null;

@@ -10,6 +10,7 @@ import io.tocsin.monitor.escalation.StepProgress;
 import io.tocsin.monitor.registry.AlertRegistry;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -120,8 +121,15 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
             return null;
         }
         Episode.Interruption kept = episode.interruption();
+        // the steps of a row's earlier hours call nobody any more
+        Map<String, Instant> called = new HashMap<>(kept.schedule().escalated());
+        called.keySet().retainAll(kept.escalatedTo());
         return alerts.step()
-                .asNotified(consequenceId, null, new StepProgress(kept.level(), kept.levelSince(), kept.schedule()));
+                .asNotified(
+                        consequenceId,
+                        null,
+                        new StepProgress(
+                                kept.level(), kept.levelSince(), kept.schedule().withEscalated(called)));
     }
 
     private boolean isRecent(StepProgress steps) {
