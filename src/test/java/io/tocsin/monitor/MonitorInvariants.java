@@ -133,6 +133,7 @@ final class MonitorInvariants {
         for (Notification one : fixture.notifications) {
             assertThat(revisions).contains(one.alertId() + " " + one.revision());
             assertThat(one.change() == ChangeKind.ROUTED
+                            || acknowledgesReturnedIncident(one, fixture)
                             || kinds.get(one.alertId()).contains(one.change()))
                     .as("%s", one)
                     .isTrue();
@@ -141,6 +142,18 @@ final class MonitorInvariants {
                     .as("notified twice: %s", one)
                     .isTrue();
         }
+    }
+
+    /** An alert that is still held back acknowledges the incident that it gets from a cause which has ended in the same step. */
+    private static boolean acknowledgesReturnedIncident(Notification one, MonitorFixture fixture) {
+        return one.change() == ChangeKind.ACKNOWLEDGED
+                && one.alert().suppression() != null
+                && fixture.notifications.stream()
+                        .anyMatch(end -> !end.alert().open()
+                                && end.state() == NotificationState.SKIPPED
+                                && end.createdAt().equals(one.createdAt())
+                                && end.receiver().equals(one.receiver())
+                                && one.alert().incidentId().equals(end.alert().incidentId()));
     }
 
     private static void resolutionNotifiesEveryReceiverOfTheAlert(MonitorFixture fixture) {
