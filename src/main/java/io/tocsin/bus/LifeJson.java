@@ -70,11 +70,13 @@ public final class LifeJson {
     /** The state that the alert lifecycle keeps. */
     public String tracking(Tracking tracking) {
         JsonArray holds = new JsonArray();
-        tracking.holds()
-                .forEach(hold -> holds.add(new JsonObject()
-                        .put("rule", hold.rule())
-                        .put("severity", hold.severity().wire())
-                        .put("since", Times.text(hold.since()))));
+        for (Tracking.Hold hold : tracking.holds()) {
+            JsonObject one = new JsonObject()
+                    .put("rule", hold.rule())
+                    .put("severity", hold.severity().wire())
+                    .put("since", Times.text(hold.since()));
+            holds.add(hold.drainingSince() == null ? one : one.put("draining_since", Times.text(hold.drainingSince())));
+        }
         JsonObject json = new JsonObject()
                 .put("life", tracking.life())
                 .put("holds", holds)
@@ -172,7 +174,10 @@ public final class LifeJson {
                     f.required("life"),
                     f.objects("holds").stream()
                             .map(hold -> new Tracking.Hold(
-                                    hold.text("rule"), hold.choice("severity", SEVERITY), hold.time("since")))
+                                    hold.text("rule"),
+                                    hold.choice("severity", SEVERITY),
+                                    hold.time("since"),
+                                    hold.time("draining_since")))
                             .toList(),
                     f.time("clear_since"),
                     new LinkedHashSet<>(f.names("heard")),

@@ -41,6 +41,9 @@ public record Finding(
         Duration quietFor,
         String runbook) {
 
+    /** In the context of a finding that is {@linkplain #draining draining}. */
+    private static final String DRAINING = "window_draining";
+
     private static final int MOST_DURATIONS = 1000;
     private static final Map<String, Duration> DURATIONS = new ConcurrentHashMap<>();
 
@@ -187,6 +190,7 @@ public record Finding(
         Map<String, Object> details = new LinkedHashMap<>(said.context());
         details.keySet().removeAll(ExceptionMarks.ALL);
         details.remove(ChangesBefore.CONTEXT);
+        details.remove(DRAINING);
         details.putAll(context);
         return new Finding(
                 alertType,
@@ -212,6 +216,20 @@ public record Finding(
      */
     public Finding work(String effect) {
         return context(EffectOnWork.MARK, EffectOnWork.of(effect).wire());
+    }
+
+    /**
+     * Says whether the newest reading is good, so that only older ones in a window still support the finding. Its alert then stays open and
+     * its hold goes on, but it fires, escalates or changes its severity only with the next bad reading. Do not use it for an event, such
+     * as a crash, which has no next bad reading.
+     */
+    public Finding draining(boolean newestIsGood) {
+        return newestIsGood ? context(DRAINING, true) : this;
+    }
+
+    /** Whether its rule has marked it as {@linkplain #draining draining}. */
+    public boolean isDraining() {
+        return Boolean.TRUE.equals(context.get(DRAINING));
     }
 
     /** The value that is wrong. */

@@ -3,6 +3,7 @@ package io.tocsin.model;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -227,11 +228,16 @@ public record Tracking(
     }
 
     /**
-     * Whether the alert is open although its problem is gone: its quiet time runs, or it flaps and has not fired again. Nothing
+     * Whether the alert is open although its problem is gone: its windows drain, its quiet time runs, or it flaps and has not fired again. Nothing
      * calls for a person meanwhile.
      */
     public boolean isNormal() {
-        return clearSince != null || history.flapsAndIsClear();
+        return normalSince() != null || history.flapsAndIsClear();
+    }
+
+    /** Since when its newest readings are good, whether or not a window still supports a finding; null if they are not. */
+    public Instant normalSince() {
+        return clearSince != null ? clearSince : Hold.allDrainingSince(holds);
     }
 
     /** The same after notifications were planned: with other {@link #heard}, {@link #passedOver} and {@link #reminders}. */
@@ -344,6 +350,22 @@ public record Tracking(
      * @param rule the rule's name
      * @param severity the severity
      * @param since the start
+     * @param drainingSince since when all findings of the key are {@linkplain Finding#draining draining}; null if one is not
      */
-    public record Hold(String rule, Severity severity, Instant since) {}
+    public record Hold(String rule, Severity severity, Instant since, Instant drainingSince) {
+        /** One that is not draining. */
+        public Hold(String rule, Severity severity, Instant since) {
+            this(rule, severity, since, null);
+        }
+
+        /** The same with another {@link #drainingSince}, which may be null. */
+        public Hold draining(Instant from) {
+            return Objects.equals(from, drainingSince) ? this : new Hold(rule, severity, since, from);
+        }
+
+        /** The {@link #drainingSince} that the holds of one key share; null if there are none. */
+        public static Instant allDrainingSince(List<Hold> holds) {
+            return holds.isEmpty() ? null : holds.get(0).drainingSince;
+        }
+    }
 }

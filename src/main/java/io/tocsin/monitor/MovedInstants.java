@@ -97,7 +97,8 @@ final class MovedInstants {
     private Life replace(Life life) {
         Tracking tracking = life.tracking();
         List<Tracking.Hold> holds = tracking.holds().stream()
-                .map(hold -> new Tracking.Hold(hold.rule(), hold.severity(), replace(hold.since())))
+                .map(hold -> new Tracking.Hold(
+                        hold.rule(), hold.severity(), replace(hold.since()), replace(hold.drainingSince())))
                 .toList();
         Map<String, Instant> reminders = new HashMap<>(tracking.reminders());
         reminders.replaceAll((receiver, at) -> at.plus(by));

@@ -186,7 +186,7 @@ final class CoalescedWriter {
                 bytes,
                 bytes == null ? null : alert.message(),
                 bytes == null ? null : otherRules(life),
-                MicrosColumn.of(life.tracking().clearSince()),
+                MicrosColumn.of(life.tracking().normalSince()),
                 life.unreported() ? 1 : 0,
                 alert.revision(),
                 handling.suppression() == null ? null : handling.suppression().wire(),

@@ -195,6 +195,7 @@ public final class LimitDrl {
         String calls = (row.changesAtTimestamp() ? ".changedAt($r)" : "")
                 + row.workCall()
                 + (shown == null ? "" : "." + shown.wire() + "(" + limit + ")")
+                + row.drainingCall()
                 + (still || row.hold().isZero() ? "" : "\n        .holdFor(" + quoted(Text.duration(row.hold())) + ")")
                 + (row.runbook() == null ? "" : "\n        .runbook(" + quoted(row.runbook()) + ")");
         return RULE.formatted(

@@ -194,6 +194,31 @@ public record LimitRow(
         return work == null ? "" : ".work(\"" + work.wire() + "\")";
     }
 
+    /**
+     * The newest reading up to which its window only {@linkplain Finding#draining drains}; null if it has none that does. A hold that is
+     * shorter than the period lets a single event fire, and such an alert must keep its page.
+     */
+    private Double goodReading() {
+        if (window == null || direction.shown == null || hold.compareTo(Text.duration(window.over())) < 0) {
+            return null;
+        }
+        return switch (window.figure()) {
+            case MEAN -> Double.valueOf(clear);
+            // the readings of a counter are rates
+            case INCREASE, RATE -> direction == LimitDirection.MAX && clear >= 0 ? Double.valueOf(0) : null;
+            default -> null;
+        };
+    }
+
+    /** The call by which its rule in DRL says that; empty if it has none. */
+    String drainingCall() {
+        Double good = goodReading();
+        return good == null
+                ? ""
+                : "\n        .draining($r.value() " + (direction == LimitDirection.MAX ? "<= " : ">= ")
+                        + LimitDrl.number(good) + ")";
+    }
+
     Finding findingBeyondLimit(Object fact) {
         return finding(fact, false).holdFor(Text.duration(hold));
     }
@@ -211,6 +236,8 @@ public record LimitRow(
         finding = showsValue() ? finding.value(figure(fact)) : finding;
         finding = shownSide() == null ? finding : finding.limit(still ? clear : limit, shownSide());
         finding = work == null ? finding : finding.work(work.wire());
+        Double good = goodReading();
+        finding = finding.draining(good != null && !direction.isBad(((Window) fact).value(), good));
         return runbook == null ? finding : finding.runbook(runbook);
     }
 }

@@ -227,7 +227,7 @@ final class AlertUpdate {
 
     /** As {@link Tracking#isNormal}. */
     boolean isNormal() {
-        return clearSince != null || history.flapsAndIsClear();
+        return clearSince != null || Tracking.Hold.allDrainingSince(holds) != null || history.flapsAndIsClear();
     }
 
     /** As {@link Life#phase}. */

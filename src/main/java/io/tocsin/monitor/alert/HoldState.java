@@ -17,12 +17,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The findings of one key, and which of them have lasted for their {@code holdFor}.
  *
  * @param all all findings, worst first
- * @param held the findings whose hold is over, worst first
+ * @param held the findings whose hold is over, worst first; of those that are draining, only the ones that change no severity
  * @param holds since when each rule has found each severity
  */
 record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
@@ -46,6 +47,9 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
                 : standing.stream().sorted(WORST_FIRST).toList();
         List<Hold> holds = new ArrayList<>(all.size());
         List<Standing> held = new ArrayList<>(all.size());
+        // a good reading proves nothing once readings are missing
+        boolean isCurrent = findings.lost().isEmpty() && !Boolean.FALSE.equals(findings.fresh());
+        boolean allDrain = isCurrent;
         for (Standing one : all) {
             Hold hold = find(holds, one);
             if (hold == null) {
@@ -57,10 +61,15 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
             }
             Instant end = findings.endOf(hold.since().plus(one.finding().holdFor()));
             boolean isKnown = known != null && one.finding().severity().compareTo(known) <= 0;
-            if (!end.isAfter(now) && (isKnown || findings.lastsUntil(one, end))) {
+            boolean drains = isCurrent && one.finding().isDraining();
+            allDrain &= drains;
+            if (!end.isAfter(now)
+                    && (drains ? one.finding().severity() == known : isKnown || findings.lastsUntil(one, end))) {
                 held.add(one);
             }
         }
+        Instant drainingSince = allDrain ? Objects.requireNonNullElse(Hold.allDrainingSince(before), now) : null;
+        holds.replaceAll(hold -> hold.draining(drainingSince));
         return new HoldState(all, held, holds);
     }
 

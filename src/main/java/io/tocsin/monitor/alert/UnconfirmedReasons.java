@@ -20,6 +20,7 @@ record UnconfirmedReasons(List<Because> lost) {
                 .filter(hold -> lost.stream()
                         .anyMatch(one -> one.severity() == hold.severity()
                                 && one.rule().name().equals(hold.rule())))
+                .map(hold -> hold.draining(null))
                 .toList();
     }
 

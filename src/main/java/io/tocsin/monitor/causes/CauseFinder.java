@@ -97,7 +97,7 @@ public final class CauseFinder {
             return afterItsCause(life, trigger, links.containsKey(before.id()), now);
         }
         // an alert that was silenced until it was back to normal waits for no cause: it stays suppressed
-        if (before != null && !before.isByAlert() && life.tracking().clearSince() != null || wasAnnounced(life, now)) {
+        if (before != null && !before.isByAlert() && life.tracking().normalSince() != null || wasAnnounced(life, now)) {
             return null;
         }
         Suppression waiting = recovered == null

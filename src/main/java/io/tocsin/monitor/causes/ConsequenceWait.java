@@ -87,7 +87,7 @@ public final class ConsequenceWait {
      * @param from when the wait begins, unless it is running
      */
     private Suppression forReading(Life life, Suppression before, Instant normalSince, Instant from, Instant now) {
-        if (life.tracking().clearSince() != null) {
+        if (life.tracking().normalSince() != null) {
             return before;
         }
         Duration lag = lag(life);
@@ -108,7 +108,7 @@ public final class ConsequenceWait {
      * @param from when it begins, unless it is running
      */
     private static Suppression fixedWait(Life life, Suppression before, Instant from, Instant now) {
-        if (life.tracking().clearSince() != null) {
+        if (life.tracking().normalSince() != null) {
             return before;
         }
         Instant since = before.awaitsReading() ? before.since() : from;

@@ -103,7 +103,7 @@ public final class SuppressionFinder {
             return present;
         }
         boolean isClear = present == null
-                ? life.tracking().clearSince() != null
+                ? life.tracking().normalSince() != null
                 : life.tracking().history().flapsAndIsClear();
         // receivers are notified if it fires again
         return isClear ? before : present;

@@ -83,7 +83,7 @@ public final class SimulatedDispatcher {
         List<String> waiting = queue.unconfirmed(now, ALL, underWay);
         Map<String, Instant> normalSince = new HashMap<>();
         waiting.forEach(id ->
-                open(id).ifPresent(life -> normalSince.put(id, life.tracking().clearSince())));
+                open(id).ifPresent(life -> normalSince.put(id, life.tracking().normalSince())));
         queue.confirm(waiting, normalSince, now);
         return queue.due(now, limit, underWay, false).stream()
                 .map(one -> DeliveryPlan.needsRefresh(one, now) ? refreshed(one) : one)
