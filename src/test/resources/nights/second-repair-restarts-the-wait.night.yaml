@@ -1,4 +1,4 @@
-# An alert waits after the repair of its likely cause. When another alert of the group ends, it waits again, while its incident stays open.
+# An alert waits after the repair of its likely cause. It must not wait again when its own consequence ends.
 seed: 812882
 installation:
   teams: [db, shop, web]

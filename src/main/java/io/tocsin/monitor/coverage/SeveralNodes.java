@@ -148,7 +148,8 @@ public final class SeveralNodes implements AlertFollower {
                         && life.alert().state() != AlertState.PENDING);
     }
 
-    private static boolean isLoss(Alert alert) {
+    /** Whether an alert says that one node is dead or silent. */
+    public static boolean isLoss(Alert alert) {
         return alert.alertType().equals(ResponseCoverage.DEAD)
                 || alert.alertType().equals(ResponseCoverage.SILENT);
     }

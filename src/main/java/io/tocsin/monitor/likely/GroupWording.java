@@ -16,6 +16,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.causes.LikelyLinks;
+import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
 import java.time.Instant;
@@ -132,7 +133,9 @@ public final class GroupWording implements AlertFollower {
         List<Life> failing = Stream.of(above, below, named)
                 .flatMap(some -> some)
                 .filter(one -> one.alert().severity() == Severity.CRITICAL
-                        && (one.phase().mayNotify() || staysQuietAfterItsSilence(one.alert()))
+                        && (one.phase().mayNotify()
+                                || staysQuietAfterItsSilence(one.alert())
+                                || failsByItself(one.alert(), life.alert()))
                         && !one.tracking().isNormal())
                 .distinct()
                 .sorted(Comparator.comparing(links::placeInChain).reversed())
@@ -151,6 +154,17 @@ public final class GroupWording implements AlertFollower {
 
     private static boolean staysQuietAfterItsSilence(Alert held) {
         return held.acknowledged() && !held.suppression().isByAlert();
+    }
+
+    /** What failed before its servers were lost, and does so after their return, pages again, but hours may send that to other people. */
+    private static boolean failsByItself(Alert held, Alert ended) {
+        return SeveralNodes.isAboutSeveral(ended)
+                && Suppression.isConsequence(held)
+                && held.since().isBefore(ended.since())
+                && held.node() != null
+                && !SeveralNodes.isLoss(held)
+                && !held.stale()
+                && !Rules.wasSent(held);
     }
 
     private static boolean pagesAfter(Life dependent, Life ended) {

@@ -81,10 +81,15 @@ public final class Leaders {
                 : candidates(life)
                         .filter(path -> life.alert().acknowledged()
                                 ? goesOnLeading(last(path), life, now)
-                                : mayJoin(life, path, now))
+                                : mayJoin(life, path, now) && !keepsWaiting(life, path.get(0)))
                         .map(Leaders::last)
                         .findFirst()
                         .orElse(null);
+    }
+
+    /** An alert that waits after a repair follows a consequence of its own only afterwards, or the end of that one would restart the wait. */
+    private boolean keepsWaiting(Life life, Life linked) {
+        return life.tracking().group().repair() != null && !life.link().released() && !links.explains(linked, life);
     }
 
     /** A late cause joins only a leader with no more names than its own. It stays when that leader escalates, and so gains names. */
