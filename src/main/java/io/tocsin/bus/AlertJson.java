@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Alerts, their history and notifications as JSON. */
 public final class AlertJson {
@@ -38,7 +39,23 @@ public final class AlertJson {
     /** Another such field, which is absent unless it is true. */
     static final String LIKELY = "likely";
 
+    /** Two more, with the type and the subject of a cause. */
+    static final String CAUSE_TYPE = "cause_type";
+
+    static final String CAUSE_SUBJECT = "cause_subject";
+
+    /** The field with the basis of a resolution, which only stored alerts have. */
+    static final String BASIS = "resolved_basis";
+
     private AlertJson() {}
+
+    /** The constant of a stored name; null if it is absent, or only a later version knows it. */
+    static <E extends Enum<E>> E named(E[] constants, Object name) {
+        return Stream.of(constants)
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElse(null);
+    }
 
     /** The {@code alert} document. Every field is always present; null if it has no value. */
     public static JsonObject encode(Alert alert) {
@@ -272,7 +289,10 @@ public final class AlertJson {
                 f.time("since"),
                 f.time("until"),
                 f.duration(WAIT_AFTER, null),
-                Boolean.TRUE.equals(f.get(LIKELY)));
+                Boolean.TRUE.equals(f.get(LIKELY)),
+                f.get(CAUSE_TYPE) == null
+                        ? null
+                        : new Suppression.CauseName(f.text(CAUSE_TYPE), f.text(CAUSE_SUBJECT)));
     }
 
     private static Symptom symptom(Fields f) {
@@ -311,7 +331,12 @@ public final class AlertJson {
         Instant at = f.time("resolved_at");
         return at == null
                 ? null
-                : new Resolution(at, f.text("resolved_because"), f.text("resolved_by"), f.anyNumber("resolved_value"));
+                : new Resolution(
+                        at,
+                        f.text("resolved_because"),
+                        f.text("resolved_by"),
+                        f.anyNumber("resolved_value"),
+                        named(Resolution.Basis.values(), f.get(BASIS)));
     }
 
     /**

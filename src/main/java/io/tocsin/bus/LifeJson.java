@@ -3,12 +3,15 @@ package io.tocsin.bus;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertPhase;
 import io.tocsin.model.Because;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.CountedSeries;
+import io.tocsin.model.EarlierTexts;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Severity;
 import io.tocsin.model.StateHistory;
+import io.tocsin.model.Suppression;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.model.Tracking;
@@ -51,6 +54,15 @@ public final class LifeJson {
         }
         if (alert.suppression() != null && alert.suppression().likely()) {
             json.getJsonObject("suppression").put(AlertJson.LIKELY, true);
+        }
+        if (alert.suppression() != null && alert.suppression().cause() != null) {
+            Suppression.CauseName cause = alert.suppression().cause();
+            json.getJsonObject("suppression")
+                    .put(AlertJson.CAUSE_TYPE, cause.type())
+                    .put(AlertJson.CAUSE_SUBJECT, cause.subject());
+        }
+        if (alert.hasEndedUnconfirmed()) {
+            json.put(AlertJson.BASIS, alert.resolution().basis().name());
         }
         if (alert.nextEscalationAt() != null && AlertPhase.of(alert).flaps()) {
             json.put(NEXT_WHILE_FLAPPING, json.getValue(NEXT)).putNull(NEXT);
@@ -299,6 +311,30 @@ public final class LifeJson {
         Map<String, String> progress = new HashMap<>();
         stored.forEach((name, value) -> progress.put(String.valueOf(name), String.valueOf(value)));
         return progress;
+    }
+
+    /** The circumstances of a notification, as an array. */
+    public String circumstances(List<Circumstance> circumstances) {
+        JsonArray json = new JsonArray();
+        circumstances.forEach(one ->
+                json.add(JsonObject.of("kind", one.kind().name(), "phrase", one.phrase(), "value", one.value())));
+        return json.encode();
+    }
+
+    /** The inverse of {@link #circumstances(List)}, without the kinds that only a later version knows. */
+    public List<Circumstance> circumstances(String text) {
+        return read(
+                "circumstances",
+                text,
+                () -> new JsonArray(text)
+                        .stream()
+                                .map(JsonObject.class::cast)
+                                .map(one -> new Circumstance(
+                                        AlertJson.named(Circumstance.Kind.values(), one.getString("kind")),
+                                        one.getString("phrase"),
+                                        one.getString("value")))
+                                .filter(one -> one.kind() != null)
+                                .toList());
     }
 
     /** The reason of a notification or transition, never null. */

@@ -515,4 +515,9 @@ public record Alert(
     public boolean open() {
         return state != AlertState.RESOLVED;
     }
+
+    /** Whether it has ended although nothing has shown that its problem is over. */
+    public boolean hasEndedUnconfirmed() {
+        return resolution != null && resolution.basis() != Resolution.Basis.RECOVERY;
+    }
 }

@@ -94,15 +94,13 @@ public final class AlertNames {
      * about that cause leave it out.
      */
     public static boolean restatesItsCause(Alert alert) {
-        Suppression by = alert.suppression();
-        // the comment is the name of the cause
-        int space = Suppression.isConsequence(alert) && by.comment() != null ? endOfType(by.comment()) : -1;
-        if (space < 0) {
+        Suppression.CauseName cause =
+                Suppression.isConsequence(alert) ? alert.suppression().cause() : null;
+        if (cause == null) {
             return false;
         }
-        String type = by.comment().substring(0, space);
-        boolean onItsNode =
-                by.comment().substring(space + 1).split("[/{]", 2)[0].equals(alert.node());
+        String type = cause.type();
+        boolean onItsNode = cause.subject().split("[/{]", 2)[0].equals(alert.node());
         return restates(Incident.name(alert), type, type.equals(Outage.ALERT_TYPE) && !onItsNode, onItsNode);
     }
 
@@ -150,7 +148,7 @@ public final class AlertNames {
     }
 
     /** Both can have spaces: a type of Grafana, as in {@code High load n1}, and a subject, as in {@code nodes_silent rack r1}. */
-    private static int endOfType(String name) {
+    static int endOfType(String name) {
         int first = name.indexOf(' ');
         if (first < 0 || name.lastIndexOf('_', first) >= 0) {
             return first;

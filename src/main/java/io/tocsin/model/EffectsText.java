@@ -3,6 +3,8 @@ package io.tocsin.model;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Words how the alerts of one fault belong together: {@code Probably because of it: PostgreSQL is down, and shop.example.org fails}. */
@@ -10,6 +12,7 @@ public final class EffectsText {
 
     private static final int LONGEST = 100;
     private static final int FEW = 3;
+    private static final Pattern CLAUSE_END = Pattern.compile("[,:] ");
 
     /** A visitor sees no difference between these. */
     private static final Set<String> FAILED_PROBES =
@@ -46,7 +49,7 @@ public final class EffectsText {
             }
         }
         // the first clause: "PostgreSQL is down, or refuses its exporter"
-        String said = shown(consequence.message().split("[,:] ", 2)[0]);
+        String said = shown(firstClause(consequence.message()));
         return here || Headline.mentions(said, node) ? said : said + " on " + shown(node);
     }
 
@@ -55,6 +58,24 @@ public final class EffectsText {
      * lost majority has not killed the members.
      */
     public static List<String> lines(Alert cause) {
+        return relations(cause).stream().map(Relation::line).toList();
+    }
+
+    /**
+     * One of the {@link #lines} in its parts.
+     *
+     * @param label such as {@code With it}
+     * @param separator what stands between the two in a line
+     * @param said such as {@code shop fails}
+     */
+    public record Relation(String label, String separator, String said) {
+        String line() {
+            return label + separator + said;
+        }
+    }
+
+    /** The {@link #lines} for a table. */
+    public static List<Relation> relations(Alert cause) {
         Incident incident = Incident.of(cause);
         Set<String> led = new LinkedHashSet<>();
         Set<String> same = new LinkedHashSet<>();
@@ -84,11 +105,11 @@ public final class EffectsText {
             // it is not the beginning of their chain
             led.addAll(same);
             return Stream.concat(
-                            Stream.ofNullable(link.cause()).map(said -> "Probably because " + said),
-                            line("With it: ", led))
+                            Stream.ofNullable(link.cause()).map(said -> new Relation("Probably because", " ", said)),
+                            line("With it", led))
                     .toList();
         }
-        return Stream.concat(line("Probably because of it: ", led), line("With it: ", same))
+        return Stream.concat(line("Probably because of it", led), line("With it", same))
                 .toList();
     }
 
@@ -98,16 +119,24 @@ public final class EffectsText {
         if (said.size() > named.size()) {
             named.add(said.size() - named.size() + " more");
         }
-        return line("", named).findFirst().orElse("");
+        return line("", named).map(Relation::said).findFirst().orElse("");
     }
 
-    private static Stream<String> line(String label, Set<String> effects) {
+    private static Stream<Relation> line(String label, Set<String> effects) {
         List<String> all = List.copyOf(effects);
         int last = all.size() - 1;
         return last < 0
                 ? Stream.empty()
-                : Stream.of(
-                        label + String.join(", ", all.subList(0, last)) + (last == 0 ? "" : ", and ") + all.get(last));
+                : Stream.of(new Relation(
+                        label,
+                        ": ",
+                        String.join(", ", all.subList(0, last)) + (last == 0 ? "" : ", and ") + all.get(last)));
+    }
+
+    /** One word is no clause, so {@code Error: disk failed} stays whole. */
+    private static String firstClause(String message) {
+        Matcher end = CLAUSE_END.matcher(message);
+        return end.find(message.indexOf(' ') + 1) ? message.substring(0, end.start()) : message;
     }
 
     private static String shown(String text) {

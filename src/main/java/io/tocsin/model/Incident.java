@@ -69,9 +69,7 @@ public record Incident(
 
     /** Whether a notification is the first that a team hears of a cause, which somebody is working on already. */
     public static boolean isTaken(Notification one) {
-        return one.change() == ChangeKind.ACKNOWLEDGED
-                && one.detail() != null
-                && one.detail().endsWith(TAKEN);
+        return one.has(Circumstance.Kind.TAKEN);
     }
 
     /** Of an alert that no team has acknowledged for itself. */

@@ -24,6 +24,7 @@ import java.util.Objects;
  * @param stateDetail the reason for failed and skipped ones; null otherwise
  * @param nextAttemptAt when the next attempt is due; null once it is sent, failed or skipped
  * @param attempts all attempts, oldest first
+ * @param circumstances what the detail says, as fields; null to read them from the words of an earlier release
  */
 public record Notification(
         Alert alert,
@@ -39,9 +40,46 @@ public record Notification(
         NotificationState state,
         String stateDetail,
         Instant nextAttemptAt,
-        List<Attempt> attempts) {
+        List<Attempt> attempts,
+        List<Circumstance> circumstances) {
     public Notification {
         attempts = List.copyOf(attempts);
+        circumstances =
+                circumstances == null ? EarlierTexts.circumstances(change, detail, alert) : List.copyOf(circumstances);
+    }
+
+    /** One whose circumstances only its detail states. */
+    public Notification(
+            Alert alert,
+            String receiver,
+            ChangeKind change,
+            Reason reason,
+            String detail,
+            boolean first,
+            boolean answered,
+            boolean routed,
+            boolean spared,
+            Instant createdAt,
+            NotificationState state,
+            String stateDetail,
+            Instant nextAttemptAt,
+            List<Attempt> attempts) {
+        this(
+                alert,
+                receiver,
+                change,
+                reason,
+                detail,
+                first,
+                answered,
+                routed,
+                spared,
+                createdAt,
+                state,
+                stateDetail,
+                nextAttemptAt,
+                attempts,
+                null);
     }
 
     /** Of which the kind of change says all, with a message of its own. */
@@ -154,21 +192,48 @@ public record Notification(
                 state,
                 stateDetail,
                 nextAttemptAt,
-                attempts);
+                attempts,
+                circumstances);
     }
 
     /** The same in another state, or with another detail. */
     public Notification planned(NotificationState other, String why, String text, Instant next) {
         return new Notification(
-                alert, receiver, change, reason, text, first, answered, routed, spared, createdAt, other, why, next,
-                attempts);
+                alert,
+                receiver,
+                change,
+                reason,
+                text,
+                first,
+                answered,
+                routed,
+                spared,
+                createdAt,
+                other,
+                why,
+                next,
+                attempts,
+                circumstances);
     }
 
     /** The same after further attempts. */
     public Notification after(List<Attempt> all, NotificationState other, String why, Instant next) {
         return new Notification(
-                alert, receiver, change, reason, detail, first, answered, routed, spared, createdAt, other, why, next,
-                all);
+                alert,
+                receiver,
+                change,
+                reason,
+                detail,
+                first,
+                answered,
+                routed,
+                spared,
+                createdAt,
+                other,
+                why,
+                next,
+                all,
+                circumstances);
     }
 
     /** The same as the notification of another change, before any attempt. */
@@ -206,7 +271,8 @@ public record Notification(
                 state,
                 stateDetail,
                 nextAttemptAt,
-                attempts);
+                attempts,
+                circumstances);
     }
 
     /** The same after others of the same alert; see {@link #first} and {@link #answered}. */
@@ -225,7 +291,8 @@ public record Notification(
                 state,
                 stateDetail,
                 nextAttemptAt,
-                attempts);
+                attempts,
+                circumstances);
     }
 
     /** The same with another {@link #spared}. */
@@ -244,7 +311,8 @@ public record Notification(
                 state,
                 stateDetail,
                 nextAttemptAt,
-                attempts);
+                attempts,
+                circumstances);
     }
 
     /** Whether it announces an alert for which another one has woken people already, so that it has a low priority. */
@@ -289,5 +357,10 @@ public record Notification(
     /** The alert's revision. */
     public long revision() {
         return alert.revision();
+    }
+
+    /** Whether one of its circumstances is of a kind. */
+    public boolean has(Circumstance.Kind wanted) {
+        return circumstances.stream().anyMatch(one -> one.kind() == wanted);
     }
 }

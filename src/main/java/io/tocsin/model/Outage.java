@@ -70,4 +70,11 @@ public record Outage(
         Set<String> stillDown = Set.copyOf(down);
         return servers.stream().filter(node -> !stillDown.contains(node)).toList();
     }
+
+    /** Whether the alert about an outage says that only the data of its servers is missing. */
+    public static boolean isAnswering(Alert alert) {
+        return alert.symptom().context().get("answering") instanceof Boolean answering
+                ? answering
+                : EarlierTexts.saysAnswering(alert.message());
+    }
 }

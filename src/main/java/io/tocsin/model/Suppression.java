@@ -16,6 +16,7 @@ import java.time.Instant;
  *     reading decides. The rule that says so no longer matches by then, so this is stored with the alert. It is not sent.
  * @param likely whether the cause is only a guess, as its rule says with {@code @likely}. Such a cause suppresses an alert only while it
  *     is pending, except in what 0.2.0 has stored. It is stored, and not sent.
+ * @param cause that of a consequence, read from the comment if it is not given; null for other kinds. It is stored, and not sent.
  */
 public record Suppression(
         Kind kind,
@@ -25,7 +26,8 @@ public record Suppression(
         Instant since,
         Instant until,
         Duration waitAfter,
-        boolean likely) {
+        boolean likely,
+        CauseName cause) {
     /** The beginning of {@link #notSent}. */
     public static final String NOT_SENT = "suppressed: ";
 
@@ -42,6 +44,31 @@ public record Suppression(
     public static final String CAUSE_HAS_FIRED = "waits no longer, as its likely cause has fired";
 
     private static final String SILENCED_BY = "silenced by ";
+
+    /** The type and the subject of a cause. */
+    public record CauseName(String type, String subject) {
+        /** Those of an alert. */
+        public static CauseName of(Alert alert) {
+            return new CauseName(alert.alertType(), alert.subject());
+        }
+    }
+
+    public Suppression {
+        cause = cause == null && kind == Kind.CONSEQUENCE ? EarlierTexts.causeName(comment) : cause;
+    }
+
+    /** One whose cause only its comment names. */
+    public Suppression(
+            Kind kind,
+            String id,
+            String by,
+            String comment,
+            Instant since,
+            Instant until,
+            Duration waitAfter,
+            boolean likely) {
+        this(kind, id, by, comment, since, until, waitAfter, likely, null);
+    }
 
     /** One that is no guess. */
     public Suppression(
@@ -82,7 +109,17 @@ public record Suppression(
     public boolean sameAs(Suppression other) {
         return kind == Kind.FLAPPING
                 ? other != null && other.kind == kind && other.since.equals(since)
-                : other != null && equals(other.since(since).waitingAfter(waitAfter));
+                : other != null
+                        && equals(new Suppression(
+                                other.kind,
+                                other.id,
+                                other.by,
+                                other.comment,
+                                since,
+                                other.until,
+                                waitAfter,
+                                other.likely,
+                                cause));
     }
 
     /** The same with another beginning. */
@@ -92,12 +129,12 @@ public record Suppression(
 
     /** The same with another beginning and end. */
     public Suppression lasting(Instant from, Instant to) {
-        return new Suppression(kind, id, by, comment, from, to, waitAfter, likely);
+        return new Suppression(kind, id, by, comment, from, to, waitAfter, likely, cause);
     }
 
     /** The same with another {@link #waitAfter}. */
     public Suppression waitingAfter(Duration other) {
-        return new Suppression(kind, id, by, comment, since, until, other, likely);
+        return new Suppression(kind, id, by, comment, since, until, other, likely, cause);
     }
 
     /**
@@ -129,18 +166,33 @@ public record Suppression(
 
     /** The same for any way in which it ends. */
     public String ended(End end) {
-        String name = switch (kind) {
-            case SILENCE -> "silence by " + by;
-            case MAINTENANCE -> MAINTENANCE + id;
-            case CONSEQUENCE, POSSIBLE_CONSEQUENCE -> comment;
-            case FLAPPING -> "flapping";
-        };
+        String name = name();
         return switch (end) {
             case OVER -> name + (kind == Kind.POSSIBLE_CONSEQUENCE ? " has not fired so far" : OVER);
             case NO_LONGER_APPLIES ->
                 name + (isByAlert() ? " no longer explains" : " no longer matches") + " the alert";
             case UNCONFIRMED -> name + " is over; the alert is unconfirmed: no reading has arrived since";
         };
+    }
+
+    private String name() {
+        return switch (kind) {
+            case SILENCE -> "silence by " + by;
+            case MAINTENANCE -> MAINTENANCE + id;
+            case CONSEQUENCE, POSSIBLE_CONSEQUENCE -> comment;
+            case FLAPPING -> "flapping";
+        };
+    }
+
+    /** What {@link #ended(End)} says, as a field. */
+    public Circumstance circumstance(End end) {
+        if (end == End.NO_LONGER_APPLIES || kind == Kind.POSSIBLE_CONSEQUENCE) {
+            return Circumstance.mechanics(ended(end));
+        }
+        Circumstance.Kind outlasted =
+                isByAlert() ? Circumstance.Kind.OUTLASTED_CAUSE : Circumstance.Kind.OUTLASTED_PAUSE;
+        return new Circumstance(
+                end == End.OVER ? outlasted : Circumstance.Kind.UNKNOWN_AFTER_CAUSE, ended(end), name());
     }
 
     /** Why receivers are notified of the alert once this is over; null if nothing was held back. */
@@ -172,12 +224,9 @@ public record Suppression(
      * the {@link #text} of the silence, and which expires with it.
      */
     public static boolean isSilenceNotice(Notification one) {
-        Ack ack = one.alert().ack();
         return one.change() == ChangeKind.ACKNOWLEDGED
-                && ack != null
-                && ack.message() != null
-                && ack.message().startsWith(SILENCED_BY)
-                && ack.message().equals(one.detail());
+                && one.alert().ack() != null
+                && one.has(Circumstance.Kind.SILENCED);
     }
 
     /** Whether a cause that has fired suppresses an alert. */

@@ -15,6 +15,7 @@ import java.util.List;
  * @param detail one line for people: the reason, the person, the level
  * @param by the person or integration that requested it; null if none did
  * @param to the receivers of an escalation or a {@link #reminder}; empty otherwise
+ * @param circumstances what the detail says, as fields; null to read them from the words of an earlier release
  */
 public record Transition(
         String alertId,
@@ -25,7 +26,8 @@ public record Transition(
         Cause cause,
         String detail,
         String by,
-        List<String> to) {
+        List<String> to,
+        List<Circumstance> circumstances) {
     /** Stands in the detail of a withdrawal, before the person. Stored. */
     public static final String WITHDRAWN_BY = " withdrawn by ";
 
@@ -34,6 +36,22 @@ public record Transition(
 
     public Transition {
         to = List.copyOf(to);
+        circumstances =
+                circumstances == null ? EarlierTexts.circumstances(kind, detail, null) : List.copyOf(circumstances);
+    }
+
+    /** One whose circumstances only its detail states, as in the stored history. */
+    public Transition(
+            String alertId,
+            long revision,
+            ChangeKind kind,
+            Reason reason,
+            Instant at,
+            Cause cause,
+            String detail,
+            String by,
+            List<String> to) {
+        this(alertId, revision, kind, reason, at, cause, detail, by, to, null);
     }
 
     /** Of which the kind says all. */
@@ -64,13 +82,18 @@ public record Transition(
         return cause == Cause.COMMAND
                 && switch (kind) {
                     case ACK_EXPIRED, ESCALATED -> true;
-                    case ROUTED -> detail != null && (detail.contains(WITHDRAWN_BY) || detail.contains(ASKS_FOR_NEXT));
+                    case ROUTED -> EarlierTexts.handsOnForTeam(detail);
                     default -> false;
                 };
     }
 
     /** The same with another {@link #detail}. */
     public Transition saying(String text) {
-        return new Transition(alertId, revision, kind, reason, at, cause, text, by, to);
+        return new Transition(alertId, revision, kind, reason, at, cause, text, by, to, circumstances);
+    }
+
+    /** Whether one of its circumstances is of a kind. */
+    public boolean has(Circumstance.Kind wanted) {
+        return circumstances.stream().anyMatch(one -> one.kind() == wanted);
     }
 }

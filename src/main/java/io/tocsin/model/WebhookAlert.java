@@ -38,6 +38,6 @@ public final class WebhookAlert {
     /** Whether an alert has ended as {@link #unconfirmedAfter} says. */
     public static boolean hasEndedUnconfirmed(Alert alert) {
         Resolution end = alert.resolution();
-        return end != null && end.by() == null && end.because().endsWith(UNCONFIRMED);
+        return end != null && end.basis() == Resolution.Basis.TIMEOUT;
     }
 }

@@ -7,6 +7,7 @@ import io.tocsin.model.Cause;
 import io.tocsin.model.Change;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Life;
+import io.tocsin.model.Resolution;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Standing;
 import io.tocsin.monitor.alert.Signal;
@@ -47,7 +48,7 @@ record ReportedChanges(SessionView session, AlertRegistry alerts, AlertEvidence 
         // a rollback two minutes after the deploy is a change of its own
         alerts.end(
                 life -> findings.containsKey(life.alert().key()),
-                new Signal.Gone(Cause.COMMAND, "another change was reported", null),
+                new Signal.Gone(Cause.COMMAND, "another change was reported", null, Resolution.Basis.RECOVERY),
                 now);
         findings.values().forEach(finding -> evidence.assume(new Standing(finding, RULE, List.of(), 0)));
         settleLoop.settle(Cause.COMMAND, now);

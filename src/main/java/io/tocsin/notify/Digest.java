@@ -13,7 +13,6 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeText;
-import io.tocsin.model.WebhookAlert;
 import io.tocsin.store.outbox.ChangeFilter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -59,7 +58,7 @@ public record Digest(List<Notification> notifications, Instant at) {
 
     private static final Comparator<Alert> BY_STATE_AND_SEVERITY = Comparator.comparing(
                     (Alert alert) -> alert.state() == AlertState.RESOLVED)
-            .thenComparing(alert -> !WebhookAlert.hasEndedUnconfirmed(alert))
+            .thenComparing(alert -> !alert.hasEndedUnconfirmed())
             .thenComparing(Alert::severity, Comparator.reverseOrder())
             .thenComparing(Alert::state);
 
@@ -102,7 +101,7 @@ public record Digest(List<Notification> notifications, Instant at) {
         String all = number(notifications.size()) + " alerts";
         if (!first.open()) {
             int unconfirmed = (int) notifications.stream()
-                    .filter(one -> WebhookAlert.hasEndedUnconfirmed(one.alert()))
+                    .filter(one -> one.alert().hasEndedUnconfirmed())
                     .count();
             if (unconfirmed == 0) {
                 return all + " resolved";

@@ -20,7 +20,6 @@ import io.tocsin.model.Suppression;
 import io.tocsin.model.Symptom;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeText;
-import io.tocsin.model.WebhookAlert;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -87,7 +86,7 @@ public final class NotificationText {
 
     /** The symbol of an alert as it is now. */
     public static String symbol(Alert alert) {
-        if (noticeTitle(alert).isPresent() || WebhookAlert.hasEndedUnconfirmed(alert)) {
+        if (noticeTitle(alert).isPresent() || alert.hasEndedUnconfirmed()) {
             return emoji(Severity.INFO);
         }
         return !alert.open() ? "✅" : alert.acknowledged() ? "👀" : emoji(alert.severity());
@@ -145,8 +144,8 @@ public final class NotificationText {
                 (alert.ack() == null ? "Acknowledged" : answered(alert.ack(), false)) + ": " + headline;
             case ACK_EXPIRED -> "No longer acknowledged: " + headline;
             case RESOLVED ->
-                (WebhookAlert.hasEndedUnconfirmed(alert) ? "Closed unconfirmed" : "Resolved") + when(notification)
-                        + ": " + headline;
+                (alert.hasEndedUnconfirmed() ? "Closed unconfirmed" : "Resolved") + when(notification) + ": "
+                        + headline;
             default -> headline;
         };
     }

@@ -263,7 +263,9 @@ final class CoalescedWriter {
                 StatementBatch supersede = new StatementBatch(connection, SUPERSEDE)) {
             for (Notification n : writes.notifications) {
                 boolean waits = n.state() == NotificationState.PENDING;
-                boolean copied = writes.packed && waits && !writes.holds(n.alert());
+                boolean copied = writes.packed
+                        && waits
+                        && (!writes.holds(n.alert()) || !n.circumstances().isEmpty());
                 batch.add(
                         n.alertId(),
                         n.receiver(),
@@ -280,7 +282,7 @@ final class CoalescedWriter {
                         writes.packed ? "" : documents.computeIfAbsent(n.alert(), json::alert),
                         n.routed() ? 1 : 0,
                         DeliveryPriority.of(n),
-                        copied ? packed.pack(n.alert()) : null,
+                        copied ? packed.pack(n.alert(), n.circumstances()) : null,
                         json.reason(n.reason()),
                         n.spared() ? 1 : 0);
                 if (n.revision() > 1

@@ -3,10 +3,12 @@ package io.tocsin.store;
 import io.tocsin.bus.LifeJson;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.Life;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
@@ -64,9 +66,15 @@ final class PackedLife {
         return life.alert().state() == AlertState.PENDING ? uncompressed(text) : compressed(text);
     }
 
-    /** Packs an alert alone. */
-    byte[] pack(Alert alert) {
-        return compressed(json.alert(alert));
+    /** Packs the alert of a notification, with its circumstances in a second line, which earlier releases ignore. */
+    byte[] pack(Alert alert, List<Circumstance> circumstances) {
+        return compressed(json.alert(alert) + '\n' + json.circumstances(circumstances));
+    }
+
+    /** The circumstances that {@link #pack(Alert, List)} has packed; null if anything else was packed. */
+    List<Circumstance> circumstances(byte[] packed) {
+        String[] lines = inflated(packed).split("\n", 3);
+        return lines.length == 2 ? json.circumstances(lines[1]) : null;
     }
 
     /**

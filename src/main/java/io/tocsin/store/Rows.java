@@ -4,6 +4,7 @@ import io.tocsin.bus.LifeJson;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
@@ -105,7 +106,18 @@ final class Rows {
                 constant(NotificationState.class, row.getString(7)),
                 row.getString(8),
                 instant(row, 9),
-                attempts == null ? List.of() : json.attempts(attempts));
+                attempts == null ? List.of() : json.attempts(attempts),
+                circumstances(row));
+    }
+
+    /** Those of a notification that waits with a copy of its alert; null for any other. */
+    private List<Circumstance> circumstances(ResultSet row) throws SQLException {
+        byte[] own = row.getBytes(14);
+        try {
+            return own == null ? null : packed.circumstances(own);
+        } catch (RuntimeException fault) {
+            throw unreadable("alert " + row.getString(11), fault);
+        }
     }
 
     /**

@@ -10,6 +10,7 @@ import io.tocsin.model.Severity;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +42,7 @@ class PackedLifeTest {
     void packedAlertIsReadInWholeAndAlone() {
         assertThat(packed.life(packed.pack(LIFE))).isEqualTo(LIFE);
         assertThat(packed.alert(packed.pack(LIFE))).isEqualTo(LIFE.alert());
-        assertThat(packed.alert(packed.pack(LIFE.alert()))).isEqualTo(LIFE.alert());
+        assertThat(packed.alert(packed.pack(LIFE.alert(), List.of()))).isEqualTo(LIFE.alert());
     }
 
     @Test
@@ -61,6 +62,7 @@ class PackedLifeTest {
                 .hasMessageContaining("cut off after " + bytes.length / 2 + " bytes");
         bytes[0] = 9;
         assertThatThrownBy(() -> packed.life(bytes)).hasMessageContaining("version 9, not 1");
-        assertThatThrownBy(() -> packed.life(packed.pack(LIFE.alert()))).hasMessageContaining("found 1 of 3 parts");
+        assertThatThrownBy(() -> packed.life(packed.pack(LIFE.alert(), List.of())))
+                .hasMessageContaining("found 2 of 3 parts");
     }
 }

@@ -34,8 +34,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -57,9 +55,6 @@ public final class AnswerPage {
 
     /** The most alerts in a list; further ones are counted. */
     private static final int LISTED = 100;
-
-    private static final Pattern RELATION =
-            Pattern.compile("(Probably because(?! of it:)|[^:]++):? (.*)", Pattern.DOTALL);
 
     private static final String DURATION_FORM = """
             <form class="duration" method="post" action="?"><input type="hidden" name="answer" value="ack">
@@ -253,7 +248,7 @@ public final class AnswerPage {
         acknowledgements(alert);
         suppression(alert.suppression());
         if (alert.open()) {
-            EffectsText.lines(alert).forEach(this::relation);
+            EffectsText.relations(alert).forEach(one -> fact(one.label(), one.said()));
         }
         if (!AlertNames.consequences(alert).isEmpty()) {
             fact("Consequences", Text.cut(AlertNames.consequences(alert), FIRST_CHARACTERS));
@@ -262,21 +257,13 @@ public final class AnswerPage {
             fact(
                     "Ended",
                     time(alert.resolution().at()) + ": " + alert.resolution().because());
-            Optional.ofNullable(GroupLink.of(alert).afterword()).ifPresent(this::relation);
+            Optional.ofNullable(GroupLink.of(alert).afterword()).ifPresent(text -> fact("Note", text));
         }
         html.append("</dl>\n");
         JobOutput.of(alert).ifPresent(output -> {
             html.append("<h2>End of the output</h2>\n");
             preformatted(output.end(FIRST_LINES, FIRST_CHARACTERS));
         });
-    }
-
-    /** A line such as {@code With it: shop fails} or {@code Probably because Redis is down}. */
-    private void relation(String line) {
-        Matcher parts = RELATION.matcher(line);
-        if (parts.matches()) {
-            fact(Text.html(parts.group(1)), parts.group(2));
-        }
     }
 
     /** The facts above are those of the present, whereas a press covers only what the messages to its receiver have named. */

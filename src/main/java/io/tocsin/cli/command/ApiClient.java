@@ -234,7 +234,7 @@ public final class ApiClient {
                             + (Loopback.is(URI.create(url).getHost())
                                     ? ", or run the command as the user who ran ./tocsin expose"
                                     : "")))
-                    : unreachable(reason(e));
+                    : unreachable(e);
         }
     }
 
@@ -300,6 +300,11 @@ public final class ApiClient {
         } catch (IOException e) {
             throw unreachable("the response was interrupted");
         }
+    }
+
+    private Exit unreachable(IOException e) {
+        Exit exit = unreachable(reason(e));
+        return e instanceof ConnectException ? exit.refused() : exit;
     }
 
     private Exit unreachable(String reason) {

@@ -15,6 +15,7 @@ public final class Exit extends RuntimeException {
     public static final int FAILURE = 2;
 
     private final int code;
+    private boolean refused;
 
     private Exit(int code, List<String> lines) {
         super(escaped(lines), null, false, false);
@@ -62,5 +63,16 @@ public final class Exit extends RuntimeException {
     /** The exit code of the process. */
     public int code() {
         return code;
+    }
+
+    /** Marks that nothing listens at the address of the member. */
+    public Exit refused() {
+        refused = true;
+        return this;
+    }
+
+    /** Whether the connection to the member was refused, so that no Tocsin runs there. */
+    public boolean wasRefused() {
+        return refused;
     }
 }

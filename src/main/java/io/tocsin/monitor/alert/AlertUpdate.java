@@ -9,6 +9,7 @@ import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.ChangesBefore;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.Episode;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
@@ -130,7 +131,25 @@ final class AlertUpdate {
     private AlertUpdate transition(
             ChangeKind kind, Reason reason, Cause cause, String detail, String by, List<String> to) {
         revision++;
-        transitions.add(new Transition(before.alert().id(), revision, kind, reason, now, cause, detail, by, to));
+        transitions.add(
+                new Transition(before.alert().id(), revision, kind, reason, now, cause, detail, by, to, List.of()));
+        return this;
+    }
+
+    /** Gives the latest transition what its detail says as a field. */
+    AlertUpdate stating(Circumstance circumstance) {
+        Transition last = transitions.remove(transitions.size() - 1);
+        transitions.add(new Transition(
+                last.alertId(),
+                last.revision(),
+                last.kind(),
+                last.reason(),
+                last.at(),
+                last.cause(),
+                last.detail(),
+                last.by(),
+                last.to(),
+                List.of(circumstance)));
         return this;
     }
 

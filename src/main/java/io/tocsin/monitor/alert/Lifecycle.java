@@ -8,6 +8,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
 import io.tocsin.model.Change;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.Escalation;
 import io.tocsin.model.FlapDetection;
 import io.tocsin.model.Incident;
@@ -15,6 +16,7 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Reason;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Resolution;
+import io.tocsin.model.Resolution.Basis;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Standing;
@@ -228,7 +230,7 @@ public final class Lifecycle {
         } else if (signal instanceof Signal.Gone gone) {
             // clear, so that an alert of the same key can fire when it comes back
             update.beginQuietTime();
-            return end(update, gone.cause(), new Resolution(now, gone.because(), gone.by()));
+            return end(update, gone.cause(), new Resolution(now, gone.because(), gone.by(), null, gone.basis()));
         } else if (signal instanceof Signal.MoreConsequences more) {
             String detail =
                     Incident.GREW + more.count() + (more.count() == 1 ? " alert: " : " alerts: ") + more.consequences();
@@ -253,7 +255,7 @@ public final class Lifecycle {
 
     private static Decision findings(AlertUpdate update, Signal.Findings findings, Life earlier, Instant now) {
         if (findings.expired() && !Boolean.TRUE.equals(findings.fresh())) {
-            return end(update, Cause.EXPIRY, new Resolution(now, NO_NEWS, null));
+            return end(update, Cause.EXPIRY, new Resolution(now, NO_NEWS, null, null, Basis.NO_DATA));
         }
         if (!findings.standing().isEmpty()) {
             return continued(update, findings, earlier, now);
@@ -264,7 +266,7 @@ public final class Lifecycle {
     /** The findings ended on evidence or by a change of rules. */
     private static Decision cleared(AlertUpdate update, Signal.Findings findings, Instant now) {
         if (findings.cause() == Cause.RULES) {
-            return end(update, Cause.RULES, new Resolution(now, RULES_CHANGED, null));
+            return end(update, Cause.RULES, new Resolution(now, RULES_CHANGED, null, null, Basis.RULES));
         }
         boolean ended = !findings.outcome().ended().isEmpty();
         if (update.state == AlertState.PENDING) {
@@ -297,7 +299,8 @@ public final class Lifecycle {
                         now,
                         Change.isMarked(update.symptom) ? CHANGE_ENDED : ended ? SERIES_ENDED : because,
                         null,
-                        findings.outcome().value()));
+                        findings.outcome().value(),
+                        ended && !Change.isMarked(update.symptom) ? Basis.SERIES_ENDED : Basis.RECOVERY));
     }
 
     /**
@@ -409,10 +412,15 @@ public final class Lifecycle {
             Interruptions.inherit(update, earlier);
         }
         if (Interruptions.resume(update, now)) {
-            long away = Duration.between(earlier.alert().resolution().at(), now).toSeconds();
-            detail += " (back after " + Text.duration(Duration.ofSeconds(away)) + ", so its escalation goes on)";
+            long seconds =
+                    Duration.between(earlier.alert().resolution().at(), now).toSeconds();
+            String away = Text.duration(Duration.ofSeconds(Math.max(0, seconds)));
+            String back = "back after " + away + ", so its escalation goes on";
+            update.transition(ChangeKind.FIRED, cause, detail + " (" + back + ")")
+                    .stating(new Circumstance(Circumstance.Kind.RETURNED, back, away));
+        } else {
+            update.transition(ChangeKind.FIRED, cause, detail);
         }
-        update.transition(ChangeKind.FIRED, cause, detail);
     }
 
     private static void severityChanged(AlertUpdate update, Severity before, Cause cause, Instant now) {
@@ -518,6 +526,7 @@ public final class Lifecycle {
         } else if (own) {
             String detail = Ack.withdrawnAt(via) + "the acknowledgement by " + update.ack.by() + " has ended";
             endAck(update, Cause.COMMAND, detail);
+            update.stating(Circumstance.withdrawnAt(via));
         }
         return update.decision();
     }
@@ -630,8 +639,11 @@ public final class Lifecycle {
             endAcksWithCause(update, signal.cause());
             Interruptions.released(update, before, now);
             update.beginIncident();
-            String detail = signal.end() == null ? Suppression.CAUSE_HAS_FIRED : before.ended(signal.end());
-            return update.transition(ChangeKind.ROUTED, before.over(signal.end()), signal.cause(), detail)
+            Circumstance why = signal.end() == null
+                    ? Circumstance.mechanics(Suppression.CAUSE_HAS_FIRED)
+                    : before.circumstance(signal.end());
+            return update.transition(ChangeKind.ROUTED, before.over(signal.end()), signal.cause(), why.phrase())
+                    .stating(why)
                     .decision();
         }
         if (next.kind() == Suppression.Kind.FLAPPING) {
@@ -655,7 +667,11 @@ public final class Lifecycle {
             boolean begins = before == null || before.kind() == Suppression.Kind.FLAPPING && next.isByAlert();
             update.suppression = next.awaitsReading() ? next : next.since(begins ? now : before.since());
         }
-        return update.transition(ChangeKind.ROUTED, signal.cause(), next.text()).decision();
+        update.transition(ChangeKind.ROUTED, signal.cause(), next.text());
+        if (next.kind() == Suppression.Kind.SILENCE) {
+            update.stating(Circumstance.of(Circumstance.Kind.SILENCED));
+        }
+        return update.decision();
     }
 
     private static Decision detectFlapping(AlertUpdate update, FlapDetection limits, Instant now) {
@@ -681,6 +697,9 @@ public final class Lifecycle {
         if (signal.support() != null) {
             return new Decision.Refused("alert " + alert.id() + " cannot be resolved: " + signal.support());
         }
-        return end(update, Cause.COMMAND, new Resolution(now, "resolved by " + signal.by(), signal.by()));
+        return end(
+                update,
+                Cause.COMMAND,
+                new Resolution(now, "resolved by " + signal.by(), signal.by(), null, Basis.REMOVAL));
     }
 }

@@ -7,6 +7,7 @@ import io.tocsin.model.Cause;
 import io.tocsin.model.Escalation;
 import io.tocsin.model.FlapDetection;
 import io.tocsin.model.RecoveryLog;
+import io.tocsin.model.Resolution;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Suppression;
@@ -246,8 +247,14 @@ public sealed interface Signal {
      * @param cause what ended it
      * @param because the reason, for people
      * @param by the user who said so; null if no user did
+     * @param basis what the end rests on
      */
-    record Gone(Cause cause, String because, String by) implements Signal {}
+    record Gone(Cause cause, String because, String by, Resolution.Basis basis) implements Signal {
+        /** One that says nothing about a repair. */
+        public Gone(Cause cause, String because, String by) {
+            this(cause, because, by, Resolution.Basis.REMOVAL);
+        }
+    }
 
     /**
      * A user resolves the alert.

@@ -4,6 +4,7 @@ import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
+import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
@@ -187,7 +188,8 @@ public final class CauseFinder {
     }
 
     private static Suppression suppression(Suppression.Kind kind, Alert cause, Instant since, Instant until) {
-        return new Suppression(kind, cause.id(), null, cause.alertType() + " " + cause.subject(), since, until);
+        Suppression.CauseName name = kind == Suppression.Kind.CONSEQUENCE ? Suppression.CauseName.of(cause) : null;
+        return new Suppression(kind, cause.id(), null, Incident.name(cause), since, until, null, false, name);
     }
 
     /** How the suppression of a consequence has ended that {@link #find} finds no longer. */

@@ -139,6 +139,7 @@ final class NodeMatrix {
                 .put("status", reading.status().wire())
                 .put("last_seen", reading.receivedAt().toString())
                 .put("fresh", reading.fresh())
+                .put("check", reading.details().get("check") instanceof String check ? check : null)
                 .put("detail", detail(reading))));
         HealthStatus status = status(name, node);
         JsonObject json = new JsonObject()

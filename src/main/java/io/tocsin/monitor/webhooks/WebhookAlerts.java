@@ -253,7 +253,11 @@ public final class WebhookAlerts implements AlertFollower {
             return Outcome.NOT_OPEN;
         }
         if (last.state() == State.COUNTED) {
-            recount(furtherOf(key), new Signal.Gone(Cause.READING, "its sender has ended the last of them", null), now);
+            recount(
+                    furtherOf(key),
+                    new Signal.Gone(
+                            Cause.READING, "its sender has ended the last of them", null, Resolution.Basis.RECOVERY),
+                    now);
         } else {
             evidence.report(key.alertType(), key.subject(), null);
         }
@@ -316,7 +320,8 @@ public final class WebhookAlerts implements AlertFollower {
                 continue;
             }
             keys.put(due.in(State.ENDED, now, REMEMBER_ENDED));
-            Signal.Gone end = new Signal.Gone(Cause.EXPIRY, WebhookAlert.unconfirmedAfter(due.lasts()), null);
+            Signal.Gone end = new Signal.Gone(
+                    Cause.EXPIRY, WebhookAlert.unconfirmedAfter(due.lasts()), null, Resolution.Basis.TIMEOUT);
             if (due.state() == State.COUNTED) {
                 recount(furtherOf(due.key()), end, now);
             } else if (alerts.life(due.key()) != null) {

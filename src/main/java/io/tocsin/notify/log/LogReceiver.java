@@ -5,7 +5,6 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.Head;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Text;
-import io.tocsin.model.WebhookAlert;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.notify.Receiver;
@@ -91,9 +90,7 @@ final class LogReceiver implements Receiver {
             case ESCALATED -> "⏫";
             case ACKNOWLEDGED -> "👤";
             case RESOLVED ->
-                WebhookAlert.hasEndedUnconfirmed(notification.alert())
-                        ? NotificationText.symbol(notification.alert())
-                        : "✅";
+                notification.alert().hasEndedUnconfirmed() ? NotificationText.symbol(notification.alert()) : "✅";
             default -> NotificationText.emoji(notification.alert().severity());
         };
     }

@@ -3,7 +3,6 @@ package io.tocsin.notify.mail;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.model.WebhookAlert;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -36,7 +35,7 @@ final class MailBody {
 
     static String colour(Alert alert) {
         if (!alert.open()) {
-            return WebhookAlert.hasEndedUnconfirmed(alert) ? colour(Severity.INFO) : "#1a7f37";
+            return alert.hasEndedUnconfirmed() ? colour(Severity.INFO) : "#1a7f37";
         }
         return colour(alert.severity());
     }

@@ -1,9 +1,9 @@
 package io.tocsin.notify.pagerduty;
 
 import io.tocsin.connect.Connector;
-import io.tocsin.model.Ack;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Notification;
 import io.tocsin.notify.DeliveryResult;
@@ -186,7 +186,7 @@ final class PagerDutyReceiver implements Receiver {
     /** Whether the incident may be acknowledged. After a silence that is unknown: people can do so at PagerDuty alone. */
     private boolean mayBeAcknowledged(Notification notification) {
         if (notification.change() == ChangeKind.ACK_EXPIRED
-                && String.valueOf(notification.detail()).startsWith(Ack.withdrawnAt(settings.name()))) {
+                && notification.circumstances().contains(Circumstance.withdrawnAt(settings.name()))) {
             // PagerDuty pages already, and a new incident would begin its escalation policy again
             return false;
         }

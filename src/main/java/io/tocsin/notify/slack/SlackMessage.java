@@ -4,7 +4,6 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Text;
-import io.tocsin.model.WebhookAlert;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.TestPage;
 import io.tocsin.notify.template.Wording;
@@ -88,7 +87,7 @@ final class SlackMessage {
 
     static String colour(Alert alert) {
         if (!alert.open()) {
-            return WebhookAlert.hasEndedUnconfirmed(alert) ? BLUE : "good";
+            return alert.hasEndedUnconfirmed() ? BLUE : "good";
         }
         return switch (alert.severity()) {
             case CRITICAL -> "danger";

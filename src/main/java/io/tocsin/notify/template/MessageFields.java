@@ -11,7 +11,6 @@ import io.tocsin.model.Resolution;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.WebhookAlert;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.NamedAlerts;
@@ -357,7 +356,7 @@ public final class MessageFields {
                         .or(() -> links.alert(alert))
                         .map(Link::new)
                         .orElse(null));
-        fields.put("unconfirmed", WebhookAlert.hasEndedUnconfirmed(alert));
+        fields.put("unconfirmed", alert.hasEndedUnconfirmed());
         // exactly one is true
         fields.put("resolved", !open);
         fields.put("critical", open && alert.severity() == Severity.CRITICAL);

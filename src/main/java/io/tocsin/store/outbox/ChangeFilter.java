@@ -3,6 +3,7 @@ package io.tocsin.store.outbox;
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
@@ -94,7 +95,7 @@ public enum ChangeFilter implements Wire {
         boolean onlyWord = this == SMS
                 && (Incident.isTaken(one)
                         || one.routed() && Suppression.isSilenceNotice(one)
-                        || one.detail() != null && one.detail().startsWith(BY_NEW_LABEL));
+                        || one.has(Circumstance.Kind.NEW_LABEL));
         boolean needless = acknowledges ? one.first() && !onlyWord : this == CALLS && !asks(one);
         return needless ? "nobody is woken for this change" : message(one, unknown);
     }

@@ -2,6 +2,7 @@ package io.tocsin.store.outbox;
 
 import io.tocsin.model.AlertPhase;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Notification;
@@ -184,7 +185,7 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
 
     /** Whether an end has no message of its own, and is delivered only to stop an earlier one that repeats. */
     public static boolean onlyCancels(Notification n) {
-        return n.change() == ChangeKind.RESOLVED && ONLY_CANCELS.equals(n.detail());
+        return n.has(Circumstance.Kind.ONLY_CANCELS);
     }
 
     /** Whether a notification ends an alert at a removed receiver, while the alert goes on; see {@code Rerouting}. */

@@ -59,7 +59,8 @@ function brief(alert, other) {
   const here = !node || node === other.node;
   const failing = here ? context?.component : node;
   if (node && failing && isAboutAProbe(alert)) return `${failing} fails`;
-  const [clause] = message.split(/[,:] /);
+  // one word is no clause, so "Error: disk failed" stays whole
+  const clause = /^[^ ]* .*?(?=[,:] )/s.exec(message)?.[0] ?? message;
   const said = clause.length > LONGEST ? `${clause.slice(0, LONGEST)}…` : clause;
   return here || said.includes(node) ? said : `${said} on ${node}`;
 }

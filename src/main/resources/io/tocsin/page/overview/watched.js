@@ -215,6 +215,15 @@ function isWebPage({ kind, target }) {
 }
 
 /**
+ * A member of an earlier release names the check only in the detail.
+ * @param {{ check?: string | null, detail?: string | null }} component
+ * @param {string} name
+ */
+function isFoundBy({ check, detail }, name) {
+  return check === undefined ? detail?.startsWith(`check ${name}`) : check === name;
+}
+
+/**
  * A node is a server unless all that is known of it comes from probes, jobs or Tocsin's reports on itself.
  * @param {Node} node
  * @param {Check[]} checks those of the node
@@ -222,7 +231,7 @@ function isWebPage({ kind, target }) {
 function isServer({ usage = {}, stale_usage: stale, components = [] }, checks) {
   const isFromOutside = (/** @type {Check} */ check) => check.kind === 'job' || isProbe(check);
   const reports = Object.values(usage).some((figure) => figure !== null) || stale || !checks.every(isFromOutside)
-    || components.some(({ component, detail }) => !OWN_COMPONENT.test(component) && !checks.some(({ name }) => detail?.startsWith(`check ${name}`)));
+    || components.some((one) => !OWN_COMPONENT.test(one.component) && !checks.some(({ name }) => isFoundBy(one, name)));
   return reports || !checks.length && !components.length;
 }
 

@@ -76,7 +76,7 @@ final class Callers {
             String metrics = running.request("/metrics").body();
             senders = SENDERS.stream().filter(one -> hasSent(metrics, one)).toList();
         } catch (Exit unanswered) {
-            unasked = unanswered.getMessage().contains("connection refused")
+            unasked = unanswered.wasRefused()
                     ? "No Tocsin runs at " + running.url()
                     : "The running Tocsin has not answered (" + unanswered.getMessage() + ")";
         }

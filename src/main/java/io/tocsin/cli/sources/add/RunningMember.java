@@ -74,7 +74,7 @@ public final class RunningMember {
             members = ask("/api/v1/members").path("members").size();
         } catch (Exit notAsked) {
             lines.add(
-                    notAsked.getMessage().contains("connection refused")
+                    notAsked.wasRefused()
                             ? "No Tocsin runs at " + api.url() + "; start it with " + Terminal.startCommand() + "."
                             : "A running Tocsin takes the change up within seconds; its log says when.");
         }

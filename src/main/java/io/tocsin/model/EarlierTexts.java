@@ -1,0 +1,170 @@
+package io.tocsin.model;
+
+import io.tocsin.model.Circumstance.Kind;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the facts that earlier releases stored as sentences only. It is asked only where the field for such a fact is absent, and its
+ * sentences are those of that time. Internal: any version may change it.
+ */
+public final class EarlierTexts {
+    private static final Pattern RETURNED =
+            Pattern.compile("(?<= \\()back after ((?:\\d{1,2}[ms]){1,2}), so its escalation goes on");
+    private static final Pattern WITHDRAWN = Pattern.compile("unacknowledged at (\\S+): ");
+    private static final Pattern RELEASED = Pattern.compile("(.+?) (?:(is over; the alert still stands)"
+            + "|(is over; the alert is unconfirmed: no reading has arrived since)"
+            + "|no longer (?:explains|matches) the alert|has not fired so far)");
+    private static final Pattern PAUSE = Pattern.compile("silence by .*|maintenance .*|flapping");
+    private static final Pattern POSTED = Pattern.compile("posted (\\S+) (\\S+)");
+    private static final Pattern ADDRESSES =
+            Pattern.compile("(?:accepted for ([^;:]+)(?:; )?)?(?:refused for ([^;:]+))?.*");
+    private static final Pattern SUBJECT = Pattern.compile("accepted.*; subject: (.+)");
+
+    private EarlierTexts() {}
+
+    /** Why a receiver was notified, by the detail of the notification; null if its kind of change says it. */
+    public static Reason reason(String detail) {
+        if (detail == null) {
+            return null;
+        }
+        if (detail.startsWith("now the cause of ")) {
+            return Reason.CONSEQUENCES;
+        }
+        if (detail.startsWith("during maintenance ")) {
+            return Reason.DURING_MAINTENANCE;
+        }
+        if (detail.contains(" is over; the alert still stands")) {
+            return detail.startsWith("maintenance ") ? Reason.MAINTENANCE_OVER : Reason.RELEASED;
+        }
+        return null;
+    }
+
+    /** What a receiver needs to know of an attempt, by its result. */
+    public static Map<String, String> progress(String detail) {
+        if (detail == null) {
+            return Map.of();
+        }
+        if (detail.startsWith("plain text follows: ")) {
+            return Map.of("next", "plain text");
+        }
+        if (detail.startsWith("acknowledged incident closed, no new one yet: ")) {
+            return Map.of("incident", "closed");
+        }
+        Matcher posted = POSTED.matcher(detail);
+        if (posted.matches()) {
+            return Map.of("channel", posted.group(1), "ts", posted.group(2));
+        }
+        Map<String, String> mail = new HashMap<>();
+        Matcher addresses = ADDRESSES.matcher(detail);
+        if (addresses.matches()) {
+            put(mail, "accepted", addresses.group(1));
+            put(mail, "refused", addresses.group(2));
+        }
+        Matcher subject = SUBJECT.matcher(detail);
+        if (subject.matches()) {
+            mail.put("subject", subject.group(1));
+        }
+        return mail;
+    }
+
+    private static void put(Map<String, String> mail, String name, String addresses) {
+        if (addresses != null) {
+            mail.put(name, addresses);
+        }
+    }
+
+    /** @param notified the alert of a notification; null for a transition */
+    static List<Circumstance> circumstances(ChangeKind change, String detail, Alert notified) {
+        if (change == null || detail == null) {
+            return List.of();
+        }
+        return switch (change) {
+            case ACKNOWLEDGED -> notified == null ? List.of() : ofAcknowledgement(detail, notified.ack());
+            case RESOLVED ->
+                detail.equals("the shift has ended, so only a message that still repeats is cancelled")
+                        ? List.of(Circumstance.of(Kind.ONLY_CANCELS))
+                        : List.of();
+            case ACK_EXPIRED -> {
+                Matcher withdrawn = WITHDRAWN.matcher(detail);
+                yield withdrawn.lookingAt() ? List.of(Circumstance.withdrawnAt(withdrawn.group(1))) : List.of();
+            }
+            case FIRED, ROUTED -> ofBeginning(detail);
+            default -> List.of();
+        };
+    }
+
+    private static List<Circumstance> ofAcknowledgement(String detail, Ack ack) {
+        if (detail.endsWith(" is working on the cause of your alerts")) {
+            return List.of(Circumstance.of(Kind.TAKEN));
+        }
+        if (detail.startsWith("a new label routes the alert to this receiver; ")) {
+            return List.of(Circumstance.of(Kind.NEW_LABEL));
+        }
+        boolean silenced = ack != null && detail.startsWith("silenced by ") && detail.equals(ack.message());
+        return silenced ? List.of(Circumstance.of(Kind.SILENCED)) : List.of();
+    }
+
+    private static List<Circumstance> ofBeginning(String detail) {
+        if (detail.startsWith("silenced by ")) {
+            return List.of(Circumstance.of(Kind.SILENCED));
+        }
+        if (detail.equals("waits no longer, as its likely cause has fired")) {
+            return List.of(Circumstance.mechanics(detail));
+        }
+        Matcher returned = RETURNED.matcher(detail);
+        if (returned.find()) {
+            return List.of(new Circumstance(Kind.RETURNED, returned.group(), returned.group(1)));
+        }
+        Matcher released = RELEASED.matcher(detail);
+        if (!released.lookingAt()) {
+            return List.of();
+        }
+        String name = released.group(1);
+        if (released.group(2) != null) {
+            Kind kind = PAUSE.matcher(name).matches() ? Kind.OUTLASTED_PAUSE : Kind.OUTLASTED_CAUSE;
+            return List.of(new Circumstance(kind, released.group(), name));
+        }
+        return List.of(
+                released.group(3) == null
+                        ? Circumstance.mechanics(released.group())
+                        : new Circumstance(Kind.UNKNOWN_AFTER_CAUSE, released.group(), name));
+    }
+
+    /** Whether a line of the history says that a person has handed an alert on for one team. The history has no field for that. */
+    static boolean handsOnForTeam(String detail) {
+        return detail != null
+                && (detail.contains(Transition.WITHDRAWN_BY) || detail.contains(Transition.ASKS_FOR_NEXT));
+    }
+
+    /** A removal by a source has that source's own words, so it cannot be told from a recovery. */
+    static Resolution.Basis basis(String because, String by) {
+        if (by != null) {
+            return Resolution.Basis.REMOVAL;
+        }
+        String said = String.valueOf(because);
+        return switch (said) {
+            case "policy changed" -> Resolution.Basis.RULES;
+            case "no news since stale_after; the last known state is unknown now" -> Resolution.Basis.NO_DATA;
+            case "its series has ended: the source no longer reports it" -> Resolution.Basis.SERIES_ENDED;
+            default ->
+                said.endsWith(", and nothing has confirmed a repair")
+                        ? Resolution.Basis.TIMEOUT
+                        : Resolution.Basis.RECOVERY;
+        };
+    }
+
+    /** The cause that the comment of a consequence names; null if it names none. */
+    static Suppression.CauseName causeName(String comment) {
+        int space = comment == null ? -1 : AlertNames.endOfType(comment);
+        return space < 0 ? null : new Suppression.CauseName(comment.substring(0, space), comment.substring(space + 1));
+    }
+
+    /** Whether the message of an outage says anything else than that its servers are dead. */
+    static boolean saysAnswering(String message) {
+        return !message.contains(" went down ");
+    }
+}
