@@ -117,7 +117,7 @@ final class TrackedOutage {
         outage.began = Outage.beganOf(alert);
         outage.severity = AppliedExceptions.ruleSeverity(alert);
         // a response covers what the message has said, and a death is news after any other wording
-        outage.answering = !alert.message().contains(" went down ");
+        outage.answering = Outage.isAnswering(alert);
         outage.servers.addAll(alert.namedNodes());
         outage.servers.addAll(Outage.returnedOf(alert));
         outage.storedClusterSize =

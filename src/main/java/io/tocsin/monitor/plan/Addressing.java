@@ -4,6 +4,7 @@ import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
@@ -129,7 +130,7 @@ public final class Addressing {
             return end;
         }
         return kind == ChangeFilter.ALARMS
-                ? end.saying(DeliveryPlan.ONLY_CANCELS)
+                ? end.saying(DeliveryPlan.ONLY_CANCELS).stating(Circumstance.of(Circumstance.Kind.ONLY_CANCELS))
                 : end.skipped(notices.recipients.personOf(receiver).orElseThrow() + DeliveryPlan.OFF_DUTY);
     }
 
@@ -215,7 +216,8 @@ public final class Addressing {
                 sent ? NotificationState.PENDING : NotificationState.SKIPPED,
                 sent ? note : notice.skipped(),
                 sent ? due : null,
-                List.of());
+                List.of(),
+                news.circumstances());
     }
 
     /** The alert that remembers who knows it, when they are reminded, and which of its names have led to no receiver. */

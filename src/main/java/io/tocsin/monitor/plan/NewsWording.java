@@ -2,6 +2,7 @@ package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.LastWord;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Transition;
@@ -9,6 +10,7 @@ import io.tocsin.monitor.plan.Notice.News;
 import io.tocsin.oncall.Recipients;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /** Says what a notice tells its receiver, once {@link NotificationPlanner} has decided that it gets one. For one alert in one step. */
@@ -17,7 +19,7 @@ final class NewsWording {
     static final News REMINDER = new News(ChangeKind.FIRED, "reminder: still not acknowledged");
 
     private static final String NEWLY_ROUTED = "the rules now route the alert to this receiver";
-    private static final String AFFECTED = " (you are notified because it causes alerts that are routed to you)";
+    private static final String AFFECTED = "you are notified because it causes alerts that are routed to you";
 
     private final Notices notices;
     private final Alert alert;
@@ -42,16 +44,16 @@ final class NewsWording {
     /** The transition of the step. Without one, the receiver is new on the route. */
     News ofTransition(String receiver) {
         if (ofMain == null && main == null) {
-            ofMain = news(ChangeKind.ROUTED, null, NEWLY_ROUTED);
+            ofMain = news(ChangeKind.ROUTED, null, NEWLY_ROUTED).stating(Circumstance.mechanics(NEWLY_ROUTED));
         } else if (ofMain == null) {
-            // after a suppression, the alert begins now for its receivers
-            boolean begins = main.kind() == ChangeKind.ROUTED && !change.onlyGrows();
-            ofMain = news(begins ? ChangeKind.FIRED : main.kind(), main.reason(), reason());
+            ofMain = ofMainTransition();
         }
         if (notices.lastWord(receiver) != null) {
             return ofMain;
         }
-        News first = change.onlyGrows() ? new News(ChangeKind.ROUTED, NEWLY_ROUTED) : ofMain;
+        News first = change.onlyGrows()
+                ? new News(ChangeKind.ROUTED, NEWLY_ROUTED).stating(Circumstance.mechanics(NEWLY_ROUTED))
+                : ofMain;
         return isAfterItsDelay(receiver, first.kind())
                 ? news(ChangeKind.FIRED, first.reason(), alert.message())
                 : first;
@@ -68,9 +70,10 @@ final class NewsWording {
         Reason reason = change.released == null && hasLapsed ? Reason.RELEASED : change.released;
         if (route.team() != null) {
             return new News(
-                    ChangeKind.FIRED,
-                    reason,
-                    Objects.requireNonNullElse(alert.firedMessage(), alert.message()) + AFFECTED);
+                            ChangeKind.FIRED,
+                            reason,
+                            Objects.requireNonNullElse(alert.firedMessage(), alert.message()) + " (" + AFFECTED + ")")
+                    .stating(new Circumstance(Circumstance.Kind.AFFECTS_TEAM, AFFECTED, ""));
         }
         if (hasLapsed) {
             return news(ChangeKind.FIRED, reason, "the problem is still there, and nobody has acknowledged it");
@@ -79,7 +82,7 @@ final class NewsWording {
             return new News(ChangeKind.ACK_EXPIRED, "no acknowledgement covers all of the problem");
         }
         return notices.life.tracking().schedule().rise() == null
-                ? news(ChangeKind.FIRED, null, NEWLY_ROUTED)
+                ? news(ChangeKind.FIRED, null, NEWLY_ROUTED).stating(Circumstance.mechanics(NEWLY_ROUTED))
                 : news(
                         ChangeKind.RAISED,
                         null,
@@ -101,14 +104,21 @@ final class NewsWording {
         if (!recovery.isEmpty()) {
             detail += kind == ChangeKind.FIRED ? " (" + recovery + ")" : "; " + recovery;
         }
+        List<Circumstance> circumstances = List.of();
         if (change.beginsToFlap && kind != ChangeKind.RESOLVED) {
             boolean escalates = notices.life.phase().mayEscalate(alert.severity());
-            detail += " (" + alert.suppression().text() + ": "
+            String flaps = alert.suppression().text() + ": "
                     + (escalates ? "only its escalation is notified" : "no further notifications")
-                    + " until its state is stable)";
+                    + " until its state is stable";
+            detail += " (" + flaps + ")";
+            circumstances = List.of(new Circumstance(Circumstance.Kind.FLAPS, flaps, ""));
         }
         return new News(
-                kind, reason, change.needsNoAction() || kind == ChangeKind.ESCALATED ? detail : detail + vacancies());
+                kind,
+                reason,
+                change.needsNoAction() || kind == ChangeKind.ESCALATED ? detail : detail + vacancies(),
+                null,
+                circumstances);
     }
 
     private String vacancies() {
@@ -119,15 +129,25 @@ final class NewsWording {
         return vacant.isEmpty() ? "" : " (to " + recipients.text(vacant, notices.now) + ")";
     }
 
-    private String reason() {
-        if (main.kind() == ChangeKind.ESCALATED) {
-            return escalation(main);
-        }
-        return change.transitions.stream()
+    private News ofMainTransition() {
+        // after a suppression, the alert begins now for its receivers
+        boolean begins = main.kind() == ChangeKind.ROUTED && !change.onlyGrows();
+        String detail = main.kind() == ChangeKind.ESCALATED ? escalation(main) : main.detail();
+        Optional<String> atOnce = change.transitions.stream()
                 .filter(other -> main.kind() == ChangeKind.FIRED && other.kind() == ChangeKind.ESCALATED)
                 .findFirst()
-                .map(escalated -> main.detail() + " (escalated at once: " + escalation(escalated) + ")")
-                .orElse(main.detail());
+                .map(escalated -> "escalated at once: " + escalation(escalated));
+        News news = news(
+                begins ? ChangeKind.FIRED : main.kind(),
+                main.reason(),
+                detail + atOnce.map(text -> " (" + text + ")").orElse(""));
+        for (Circumstance one : main.circumstances()) {
+            news = news.stating(one);
+        }
+        // without a return, it tells a stand-in that nobody else is on call
+        return atOnce.isPresent() && main.has(Circumstance.Kind.RETURNED)
+                ? news.stating(Circumstance.mechanics(atOnce.get()))
+                : news;
     }
 
     /** The reason with its addressees, which it has already if a rota or a person is among them. */

@@ -2,9 +2,12 @@ package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Ack;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.Reason;
 import io.tocsin.store.outbox.DeliveryPlan;
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a planner wants one receiver to hear. It has no due time: {@link Addressing} finds that from its audience and occasion.
@@ -20,14 +23,29 @@ record Notice(String receiver, Audience audience, News news, Occasion occasion, 
      * @param reason what the kind leaves open; null if nothing
      * @param detail one line for people
      * @param ack an acknowledgement that holds for these receivers although the alert does not have it; otherwise null
+     * @param circumstances what the detail says, as fields
      */
-    record News(ChangeKind kind, Reason reason, String detail, Ack ack) {
+    record News(ChangeKind kind, Reason reason, String detail, Ack ack, List<Circumstance> circumstances) {
+        News(ChangeKind kind, Reason reason, String detail, Ack ack) {
+            this(kind, reason, detail, ack, List.of());
+        }
+
         News(ChangeKind kind, Reason reason, String detail) {
             this(kind, reason, detail, null);
         }
 
         News(ChangeKind kind, String detail) {
             this(kind, null, detail, null);
+        }
+
+        /** The same with one more circumstance. */
+        News stating(Circumstance more) {
+            return new News(
+                    kind,
+                    reason,
+                    detail,
+                    ack,
+                    Stream.concat(circumstances.stream(), Stream.of(more)).toList());
         }
     }
 
@@ -82,8 +100,13 @@ record Notice(String receiver, Audience audience, News news, Occasion occasion, 
 
     /** The same with another detail. */
     Notice saying(String detail) {
-        News other = new News(news.kind, news.reason, detail, news.ack);
+        News other = new News(news.kind, news.reason, detail, news.ack, news.circumstances);
         return new Notice(receiver, audience, other, occasion, from, skipped);
+    }
+
+    /** The same with one more circumstance. */
+    Notice stating(Circumstance more) {
+        return new Notice(receiver, audience, news.stating(more), occasion, from, skipped);
     }
 
     /** Whether it only takes back an earlier notification that still waits. */

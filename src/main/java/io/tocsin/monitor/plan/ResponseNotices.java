@@ -4,6 +4,7 @@ import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertPhase;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.Incident;
 import io.tocsin.model.LastWord;
 import io.tocsin.model.Severity;
@@ -125,7 +126,7 @@ final class ResponseNotices {
     private void tellSilence() {
         for (String receiver : unanswered()) {
             Audience route = audiences.of(receiver);
-            Notice notice = new Notice(receiver, route, silenced(""), Occasion.SILENCE);
+            Notice notice = new Notice(receiver, route, silenced(false), Occasion.SILENCE);
             if (incidents.contains(receiver) || wasPagedUntilNow(receiver, route)) {
                 notices.addInPlaceOfSkipped(notice);
             }
@@ -155,14 +156,18 @@ final class ResponseNotices {
                 && change.event(team, RouteEvent.Kind.AFFECTED) != null) {
             Ack ack = team.team().ack();
             tellLatecomers(
-                    team.named(team.team().route().receivers()), Set.of(), taken(ack.by() + Incident.TAKEN, ack), null);
+                    team.named(team.team().route().receivers()),
+                    Set.of(),
+                    taken(ack.by() + Incident.TAKEN, ack).stating(Circumstance.of(Circumstance.Kind.TAKEN)),
+                    null);
         }
     }
 
     private void tellNewLabel() {
         RouteEvent event = change.event(audiences.own(), RouteEvent.Kind.RELABELLED);
         if (event != null && notices.life.phase() == AlertPhase.ACTIVE) {
-            News news = taken(ChangeFilter.BY_NEW_LABEL + alert.ack().by() + " has acknowledged it", null);
+            News news = taken(ChangeFilter.BY_NEW_LABEL + alert.ack().by() + " has acknowledged it", null)
+                    .stating(Circumstance.of(Circumstance.Kind.NEW_LABEL));
             tellLatecomers(
                     audiences.own().named(notices.routes),
                     event.names(),
@@ -193,13 +198,12 @@ final class ResponseNotices {
         Audience route = team.named(team.team().route().receivers());
         // otherwise a receiver may have been told already, for consequences of another severity
         boolean isNews = team.team().ack() != null
-                || change.transitions.stream()
-                        .anyMatch(one -> alert.suppression().text().equals(one.detail()));
+                || change.transitions.stream().anyMatch(one -> one.has(Circumstance.Kind.SILENCED));
         for (String receiver : leastDisturbing(route)) {
             LastWord word = notices.lastWord(receiver);
             boolean isIncident = incidents.contains(receiver);
             if (word == null || !isIncident && (isNews || !word.isTaken())) {
-                News news = silenced(isIncident ? "; " + alert.suppression().by() + Incident.TAKEN : "");
+                News news = silenced(isIncident);
                 notices.add(new Notice(receiver, route, news, Occasion.SILENCED_CAUSE));
             }
         }
@@ -222,9 +226,11 @@ final class ResponseNotices {
         return receivers;
     }
 
-    private News silenced(String more) {
+    private News silenced(boolean opensIncident) {
         Suppression silence = alert.suppression();
-        return taken(silence.text() + more, new Ack(notices.now, silence.by(), silence.text(), silence.until(), false));
+        String more = opensIncident ? "; " + silence.by() + Incident.TAKEN : "";
+        return taken(silence.text() + more, new Ack(notices.now, silence.by(), silence.text(), silence.until(), false))
+                .stating(Circumstance.of(opensIncident ? Circumstance.Kind.TAKEN : Circumstance.Kind.SILENCED));
     }
 
     private static News taken(String detail, Ack ack) {
