@@ -104,7 +104,7 @@ cases:
       - {type: health_check, node: shop, check_name: page, result: pass, details: {component: site, last_error: status 500}}
       - {type: component_health, node: shop, component: site, status: healthy, details: {check: page}}
     expect:
-      alerts: [{alert_type: component_unhealthy, subject: shop/site, state: firing, severity: critical, message: "site failed 20 of its last 60 checks: status 500"}]
+      alerts: [{alert_type: component_unhealthy, subject: shop/site, state: firing, severity: critical, message: "shop failed 21 of its last 61 checks: status 500"}]
 - name: every tenth check fails, which warns until that has ended
   timeline:
   - at: 15m

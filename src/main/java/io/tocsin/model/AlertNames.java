@@ -24,6 +24,9 @@ public final class AlertNames {
     private static final int LONGEST_NAME = 100;
     private static final Pattern WORD = Pattern.compile("[\\w.-]++");
 
+    /** The part of a subject that only names the metric of a rule, such as {@code pg_queries_beside_lock}. */
+    private static final Pattern METRIC = Pattern.compile("[a-z0-9]++_\\w++");
+
     private AlertNames() {}
 
     /**
@@ -138,7 +141,10 @@ public final class AlertNames {
         }
         String type = plain.substring(0, space);
         String[] subject = plain.substring(space + 1).split("/", 2);
+        // people name their components and checks themselves
+        boolean isNamedByPeople = type.startsWith("component_") || type.contains("check");
         Optional<String> part = subject.length > 1
+                        && (isNamedByPeople || !METRIC.matcher(subject[1]).matches())
                 ? Optional.of(subject[1])
                 : labelled ? LabelledPlace.thing(labels(stored.substring(brace + 1))) : Optional.empty();
         String what = type.equals(type.toLowerCase(Locale.ROOT)) ? type.replace('_', ' ') : type;

@@ -49,7 +49,7 @@ public final class EffectsText {
             }
         }
         // the first clause: "PostgreSQL is down, or refuses its exporter"
-        String said = shown(firstClause(consequence.message()));
+        String said = shown(Quantities.tidied(firstClause(consequence.message())));
         return here || Headline.mentions(said, node) ? said : said + " on " + shown(node);
     }
 

@@ -1,14 +1,10 @@
 package io.tocsin.model;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** An alert in a line that the screen of a locked phone shows: {@code n1: db is unhealthy}, {@code Pod is crash looping: shop/cart-1}. */
 public final class Headline {
@@ -21,24 +17,8 @@ public final class Headline {
     /** The beginning of a message, of two words at least: up to the colon before its reason, or up to a question. */
     private static final Pattern CLAUSE = Pattern.compile("(\\S++ \\S.*?)(: |, (?=does |is ))");
 
-    /** The verbs of the shipped rules besides is and are. */
-    private static final Map<String, String> PAST = Map.of(
-            " may be down", " may have been down",
-            " cannot ", " could not ",
-            " has not ", " had not ",
-            " has never ", " had never ",
-            ", has no ", ", had no ",
-            " answers, ", " answered, ",
-            " refuses ", " refused ",
-            " and blocks ", " and blocked ",
-            " fails", " failed",
-            " times out", " timed out");
-
-    private static final Pattern VERB = Pattern.compile(
-            " may be down| cannot | has not | has never |, has no | answers, | refuses |^ and blocks | fails(?=:|$)| times out$");
-
-    /** The place between two clauses that each have a verb, after the comma. */
-    private static final Pattern NEXT_CLAUSE = Pattern.compile("(?<=,)(?= (?:and|or|so|which) )");
+    /** A message whose first clause has an opposite that can stand for its end. */
+    private static final Pattern DOWN = Pattern.compile("([^,:]{1,100}?) is down(?:$|[,:] )");
 
     /** The most characters of a summary; the name of the alert stands for a longer one. */
     private static final int LONGEST_SUMMARY = 100;
@@ -48,9 +28,6 @@ public final class Headline {
 
     /** Many published rules end their summary with the address of the exporter. */
     private static final Pattern END = Pattern.compile("(?: \\(instance [^()]*\\))?[.!]?$");
-
-    private static final long[] SIZES = {86_400, 3_600, 60, 1};
-    private static final String[] UNITS = {" d", " h", " min", " s"};
 
     private Headline() {}
 
@@ -88,36 +65,38 @@ public final class Headline {
         return parts(alert, alert.firedMessage() == null ? alert.message() : alert.firedMessage());
     }
 
-    /**
-     * {@link #past} in parts. What people have written as the description of an alert stays as it is. So does a sentence with a clause
-     * whose verb is not known, which would otherwise mix two tenses.
-     */
+    /** {@link #past} in parts. What people have written as the description of an alert stays as it is. */
     public static Parts pastParts(Alert alert) {
         Parts now = parts(alert);
         if (isNamed(alert)) {
             return new Parts(was(now.title), now.rest, was(now.line));
         }
-        String[] clauses = NEXT_CLAUSE.split(alert.message().split(": ", 2)[0]);
-        if (clauses.length > 1
-                && Arrays.stream(clauses).anyMatch(clause -> inThePast(clause).equals(clause))) {
-            return now;
-        }
         // a question is advice on what to look at, which nobody needs any more
         boolean asks = now.rest.endsWith("?") && !now.line.startsWith(now.title + ": ");
-        return asks
-                ? new Parts(inThePast(now.title), "", inThePast(now.title))
-                : new Parts(inThePast(now.title), inThePast(now.rest), inThePast(now.line));
+        String title = PastTense.of(now.title);
+        return asks ? new Parts(title, "", title) : new Parts(title, PastTense.of(now.rest), PastTense.of(now.line));
+    }
+
+    /** What is back, if an alert that said that it is down has ended with a good reading: {@code Redis is back on db-1}. */
+    public static Optional<String> back(Alert alert) {
+        Matcher down = DOWN.matcher(alert.message());
+        if (alert.resolution() == null || alert.hasEndedUnconfirmed() || isNamed(alert) || !down.lookingAt()) {
+            return Optional.empty();
+        }
+        String back = Text.clean(down.group(1)) + " is back";
+        return Optional.of(placed(alert, back).equals(back) ? back : back + " on " + place(alert));
+    }
+
+    /** Any message that an alert has had, worded for people, and in the past tense once the alert is over. */
+    public static String retold(Alert alert, String message) {
+        if (isNamed(alert)) {
+            return message;
+        }
+        return alert.open() ? Quantities.tidied(message) : PastTense.of(Quantities.tidied(message));
     }
 
     private static String was(String text) {
         return text.replaceFirst(" is ", " was ").replaceFirst(" are ", " were ");
-    }
-
-    private static String inThePast(String text) {
-        return NEXT_CLAUSE
-                .splitAsStream(text)
-                .map(clause -> VERB.matcher(was(clause)).replaceAll(verb -> PAST.get(verb.group())))
-                .collect(Collectors.joining());
     }
 
     private static Parts parts(Alert alert, String message) {
@@ -127,7 +106,8 @@ public final class Headline {
             String title = where.isEmpty() ? what : what + ": " + where;
             return new Parts(title, message.equals(alert.alertType()) ? "" : description(message.strip()), title);
         }
-        String text = portsWithoutHost(ofMonitoringSystem(alert, message).orElse(message), alert.node());
+        String text = portsWithoutHost(
+                ofMonitoringSystem(alert, message).orElseGet(() -> Quantities.tidied(message)), alert.node());
         Matcher split = CLAUSE.matcher(text).region(0, Math.min(text.length(), MOST));
         boolean fits = placed(alert, text).length() <= TITLE && !text.contains("://");
         if (fits || !split.lookingAt() || split.group(2).startsWith(",") && !text.endsWith("?")) {
@@ -174,7 +154,8 @@ public final class Headline {
         if (node == null || !text.contains("://")) {
             return text;
         }
-        String address = "https?://" + Pattern.quote(node) + "(?::\\d{1,5})?";
+        // "status 502 from" needs its address
+        String address = "(?<! from )https?://" + Pattern.quote(node) + "(?::\\d{1,5})?";
         return text.replaceAll(address + "/?:?(?: |$)", "").replaceAll(address + "(?=/)", "");
     }
 
@@ -242,19 +223,10 @@ public final class Headline {
                 .find();
     }
 
-    /** How long a resolved alert fired, in its two largest units: {@code 1 min 24 s}. */
+    /** How long the problem of a resolved alert lasted, without the time in which its readings were good again: {@code 8 minutes}. */
     public static String lasted(Alert alert) {
-        Instant from = alert.firedAt() == null ? alert.since() : alert.firedAt();
-        long seconds =
-                Math.max(0, Duration.between(from, alert.resolution().at()).toSeconds());
-        int largest = 0;
-        while (largest < SIZES.length - 1 && seconds < SIZES[largest]) {
-            largest++;
-        }
-        String text = seconds / SIZES[largest] + UNITS[largest];
-        long rest = seconds % SIZES[largest];
-        return rest == 0 || rest < SIZES[largest + 1]
-                ? text
-                : text + " " + rest / SIZES[largest + 1] + UNITS[largest + 1];
+        Duration open = Duration.between(alert.since(), alert.resolution().at());
+        Duration quiet = Rules.given(alert.symptom().quietFor(), Duration.ZERO);
+        return Text.roughly(alert.hasEndedUnconfirmed() || quiet.compareTo(open) >= 0 ? open : open.minus(quiet));
     }
 }

@@ -1,6 +1,7 @@
 package io.tocsin.model;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Writes sizes and durations as people say them, for the messages of alerts. */
 final class Quantities {
@@ -11,7 +12,18 @@ final class Quantities {
     private static final long HOUR = 3600;
     private static final long DAY = 86_400;
 
+    private static final Pattern ALL_AT_LEAST = Pattern.compile("\\bat least (?=100 %)");
+    private static final Pattern ONE_IN_PLURAL =
+            Pattern.compile("(?<!\\S)(1 (?:second|minute|hour|day|sector|message|commit))s\\b(?! wait)");
+
     private Quantities() {}
+
+    /** Mends what a rule cannot foresee when it puts a figure between fixed words: {@code at least 100 %} and {@code 1 minutes}. */
+    static String tidied(String message) {
+        return ONE_IN_PLURAL
+                .matcher(ALL_AT_LEAST.matcher(message).replaceAll(""))
+                .replaceAll("$1");
+    }
 
     static String size(double bytes, boolean decimal) {
         if (!Double.isFinite(bytes)) {

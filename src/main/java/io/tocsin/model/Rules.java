@@ -32,6 +32,8 @@ public final class Rules {
     private static final List<String> VERSION_LABELS =
             List.of("release", "short_version", "redis_version", "rabbitmq_version", "server_version", "version");
 
+    private static final Set<String> PAGE_FAILURES = Set.of("status", "timeout", "connection", "content");
+
     private Rules() {}
 
     /** A duration in seconds. */
@@ -214,6 +216,36 @@ public final class Rules {
     public static String probeError(ComponentHealth component) {
         Object error = component.details().get("error");
         return error == null || !component.details().containsKey("check") ? "" : ": " + error;
+    }
+
+    /** What to call a probed component: its node if it is the whole {@code site}, as {@code add} names a front page. */
+    public static String probed(ComponentHealth component) {
+        return component.component().equals("site") && component.node() != null
+                ? component.node()
+                : component.component();
+    }
+
+    /** That a component is unhealthy, and why. Of a probed page: {@code shop is down: status 502 from https://shop.example.org}. */
+    public static String saysUnhealthy(ComponentHealth component) {
+        if (pageFailure(component).isEmpty()) {
+            return component.component() + " is unhealthy" + probeError(component);
+        }
+        String status = text(component.details(), "status");
+        return probed(component) + " is down"
+                + (status.isEmpty()
+                        ? probeError(component)
+                        : ": status " + status + " from " + text(component.details(), "url"));
+    }
+
+    /** The default runbook for a component. For a probed page, it is the section about its kind of failure. */
+    public static String runbookOf(ComponentHealth component) {
+        String failure = pageFailure(component);
+        return failure.isEmpty() ? "docs/runbooks/component.md" : "docs/runbooks/site.md#" + failure;
+    }
+
+    private static String pageFailure(ComponentHealth component) {
+        String failure = text(component.details(), "failure");
+        return component.details().containsKey("url") && PAGE_FAILURES.contains(failure) ? failure : "";
     }
 
     /** How a probe has been, for the end of a message: {@code " failed 20 of its last 60 checks: connection refused"}. */

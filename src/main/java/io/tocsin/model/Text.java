@@ -270,4 +270,10 @@ public final class Text {
         }
         return Duration.ofMillis(Math.round(millis));
     }
+
+    /** A duration as people say it, in whole minutes from two minutes on: {@code 45 seconds}, {@code 8 minutes}. */
+    public static String roughly(Duration duration) {
+        long seconds = Math.max(0, duration.toSeconds());
+        return Quantities.duration(seconds < 120 ? seconds : Math.round(seconds / 60.0) * 60);
+    }
 }

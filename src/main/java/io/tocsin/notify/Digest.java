@@ -240,6 +240,9 @@ public record Digest(List<Notification> notifications, Instant at) {
                     Text.cut(title, change + length)
                             + Differences.of(alert, alike.get(Text.cut(headline, length)))
                             + summary(alert, headline, length - headline.length())
+                            + (alert.hasEndedUnconfirmed()
+                                    ? " (" + Text.clean(Text.cut(DetailText.reason(alert.resolution()), BRIEF)) + ")"
+                                    : "")
                             + group(one, length),
                     alert.open() ? ", for " + age(alert) : ""));
         }
@@ -269,10 +272,17 @@ public record Digest(List<Notification> notifications, Instant at) {
     private String happened(ChangeKind change) {
         return notifications.stream()
                 .filter(one -> one.change() == change)
-                .map(one -> Suppression.isSilenceNotice(one) ? "silenced" : NotificationText.happened(change))
+                .map(Digest::happened)
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(" or "));
+    }
+
+    private static String happened(Notification one) {
+        if (one.change() == ChangeKind.RESOLVED && one.alert().hasEndedUnconfirmed()) {
+            return "closed unconfirmed";
+        }
+        return Suppression.isSilenceNotice(one) ? "silenced" : NotificationText.happened(one.change());
     }
 
     private String count(ChangeKind change, Map<Severity, Integer> severities) {

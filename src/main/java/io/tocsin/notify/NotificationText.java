@@ -65,12 +65,6 @@ public final class NotificationText {
     /** A first word that can be capitalized: no name such as {@code web-1} or {@code node_silent}, and no address. */
     private static final Pattern PLAIN_WORD = Pattern.compile("(\\p{L}++)[,:;]?(?: |$)");
 
-    /** How the detail of a notification says that the cause of its alert, whose name comes before, suppresses it no longer. */
-    private static final List<String> CAUSE_ENDS = List.of(" is over; the alert ", " no longer explains the alert");
-
-    /** The same for a pending cause for which the alert has waited in vain. */
-    private static final String NOT_FIRED = " has not fired so far";
-
     private static final String TEST = "Test message from Tocsin";
 
     private NotificationText() {}
@@ -109,8 +103,8 @@ public final class NotificationText {
     }
 
     /**
-     * The title of a message, short enough for the screen of a locked phone: {@code n1: db is unhealthy}, {@code Resolved after 1 min
-     * 24 s: n1: db was unhealthy}. The {@link #lines} begin with what it leaves out.
+     * The title of a message, short enough for the screen of a locked phone: {@code n1: db is unhealthy}, {@code Resolved: shop is back
+     * after 8 minutes}. The {@link #lines} begin with what it leaves out.
      */
     public static String title(Notification notification, ZoneId zone) {
         return TimeText.in(withChange(notification, Headline.Parts::title), zone, notification.createdAt());
@@ -144,8 +138,11 @@ public final class NotificationText {
                 (alert.ack() == null ? "Acknowledged" : answered(alert.ack(), false)) + ": " + headline;
             case ACK_EXPIRED -> "No longer acknowledged: " + headline;
             case RESOLVED ->
-                (alert.hasEndedUnconfirmed() ? "Closed unconfirmed" : "Resolved") + when(notification) + ": "
-                        + headline;
+                Headline.back(alert)
+                        .filter(any -> notification.reason() != Reason.DURING_MAINTENANCE)
+                        .map(back -> "Resolved: " + back + when(notification))
+                        .orElseGet(() -> (alert.hasEndedUnconfirmed() ? "Closed unconfirmed" : "Resolved")
+                                + when(notification) + ": " + headline);
             default -> headline;
         };
     }
@@ -162,8 +159,8 @@ public final class NotificationText {
     }
 
     /**
-     * A text about an alert, followed by what belongs to the same fault or still fails, for a place that has only one line: {@code shop:
-     * site is unhealthy. Probably because Redis is down on db-1}.
+     * A text about an alert, followed by what belongs to the same fault or still fails, for a place that has only one line: {@code shop
+     * is down. Probably because Redis is down on db-1}.
      */
     public static String withItsGroup(String text, Alert alert) {
         Stream<String> more = alert.open() ? EffectsText.lines(alert).stream() : afterword(alert).stream();
@@ -203,7 +200,7 @@ public final class NotificationText {
         return alert.id().startsWith(TEST_ID);
     }
 
-    /** {@code " after 1 min 24 s"}, or {@code " during maintenance backup"} if the alert began and ended within it. */
+    /** {@code " after 8 minutes"}, or {@code " during maintenance backup"} if the alert began and ended within it. */
     private static String when(Notification notification) {
         Alert alert = notification.alert();
         if (notification.reason() == Reason.DURING_MAINTENANCE && alert.suppression() != null) {
@@ -222,13 +219,13 @@ public final class NotificationText {
             return alert.message().lines().toList();
         }
         List<String> lines = new ArrayList<>();
-        lines.add(Text.cut(rest(parts(notification), alert), MESSAGE));
+        lines.add(Text.cut(belowTitle(notification), MESSAGE));
         boolean over = notification.change() == ChangeKind.RESOLVED && alert.resolution() != null;
         if (!over) {
             lines.addAll(EffectsText.lines(alert));
         }
         if (over) {
-            lines.add(sentence(ended(alert)));
+            lines.add(sentence(DetailText.ending(alert.resolution()) + valueAtEnd(alert)));
             afterword(alert).ifPresent(lines::add);
         } else if (notification.change() != ChangeKind.ACKNOWLEDGED) {
             lines.add(sentence(Text.cut(readableDetail(notification), MESSAGE)));
@@ -248,7 +245,7 @@ public final class NotificationText {
         }
         whenFired(alert).ifPresent(then -> lines.add(sentence(Text.cut(then, FIRED_MESSAGE))));
         if (!AlertNames.consequences(alert).isEmpty()) {
-            lines.add("Consequences: " + Text.cut(AlertNames.consequences(alert), CONSEQUENCES));
+            lines.add("Also affected: " + Text.cut(AlertNames.consequences(alert), CONSEQUENCES));
         }
         Headline.replacedName(alert).ifPresent(name -> lines.add("Alert: " + name));
         String severity = alert.severity().wire();
@@ -282,6 +279,17 @@ public final class NotificationText {
         return detail.isEmpty() ? said : said + " (" + detail + ")";
     }
 
+    /** Below "shop is back", a bare "Status 502" would read as the present. */
+    private static String belowTitle(Notification notification) {
+        Alert alert = notification.alert();
+        Headline.Parts parts = parts(notification);
+        return notification.change() == ChangeKind.RESOLVED
+                        && Headline.back(alert).isPresent()
+                        && !parts.rest().isEmpty()
+                ? "The fault was: " + parts.rest()
+                : rest(parts, alert);
+    }
+
     private static String sentence(String text) {
         return PLAIN_WORD.matcher(text).lookingAt()
                 ? text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1)
@@ -303,29 +311,18 @@ public final class NotificationText {
 
     /** The {@link #detail} without the stored names of other alerts, which have all their labels. */
     private static String readableDetail(Notification notification) {
-        String detail = detail(notification);
         Alert alert = notification.alert();
         if (notification.addsConsequences() && Incident.of(alert).count() > 0) {
             // the line of the consequences names them
             int count = AlertNames.consequencesToMention(alert);
             return count == 0 ? "" : Incident.GREW + Text.counted(count, "alert");
         }
-        int waited = detail.indexOf(NOT_FIRED);
-        if (waited > 0 && notification.change() == ChangeKind.FIRED) {
-            return "its possible cause, " + AlertNames.of(detail.substring(0, waited), alert) + ","
-                    + detail.substring(waited);
-        }
-        if (notification.reason() != Reason.RELEASED
-                || Stream.of("silence by ", "maintenance ", "flapping ").anyMatch(detail::startsWith)) {
-            return detail;
-        }
-        return CAUSE_ENDS.stream()
-                .map(detail::indexOf)
-                .filter(end -> end > 0)
-                .findFirst()
-                .map(end ->
-                        "its cause, " + AlertNames.of(detail.substring(0, end), alert) + "," + detail.substring(end))
-                .orElse(detail);
+        return rewordedDetail(notification);
+    }
+
+    /** The {@link #detail} in the operator's words. */
+    public static String rewordedDetail(Notification notification) {
+        return DetailText.reworded(detail(notification), notification);
     }
 
     /** The {@link #lines} in one. */
@@ -345,25 +342,34 @@ public final class NotificationText {
 
     /**
      * The {@link #value} with the unit that the message gives it, such as {@code 96 % (max 85 %)}; a count needs none. It is empty
-     * if the message has the value in another unit, as "has 47 hours left" has 171681.25, or if that of a default alert does not
-     * say what it measures.
+     * if the message has the value in another unit, as "has 47 hours left" has 171681.25, or if that of a default alert gives it
+     * no unit.
      */
     public static String valueBesideMessage(Alert alert) {
+        return unit(alert).map(unit -> value(alert, unit)).orElse("");
+    }
+
+    private static String valueAtEnd(Alert alert) {
+        Double value = alert.resolution().value();
+        return value == null || alert.hasEndedUnconfirmed()
+                ? ""
+                : unit(alert).map(unit -> ", now " + Text.number(value) + unit).orElse("");
+    }
+
+    /** What follows the value of an alert in its message; empty if the value would mislead. */
+    private static Optional<String> unit(Alert alert) {
         Symptom symptom = alert.symptom();
-        if (symptom.value() == null) {
-            return value(alert);
-        }
-        String number = Text.number(symptom.value());
+        String number = symptom.value() == null ? "" : Text.number(symptom.value());
+        boolean isDefault = symptom.runbook() != null && symptom.runbook().startsWith("docs/runbooks/");
         Matcher figure = FIGURE.matcher(alert.message());
         boolean converted = false;
         while (figure.find()) {
             if (figure.group(1).equals(number)) {
-                return value(alert, figure.group(2));
+                return Optional.of(figure.group(2)).filter(unit -> !isDefault || !unit.isEmpty());
             }
             converted |= !figure.group(2).isEmpty();
         }
-        boolean isDefault = symptom.runbook() != null && symptom.runbook().startsWith("docs/runbooks/");
-        return converted || isDefault ? "" : value(alert);
+        return converted || isDefault ? Optional.empty() : Optional.of("");
     }
 
     /** The present value and its limit, {@code 96 (max 85)}; empty without a value, or if it only counts the alert's nodes. */
@@ -392,7 +398,9 @@ public final class NotificationText {
     /** What the alert said when it fired, {@code when it fired: memory at 89 %}; empty if it says the same now. */
     public static Optional<String> whenFired(Alert alert) {
         String then = alert.firedMessage();
-        return then == null || then.equals(alert.message()) ? Optional.empty() : Optional.of("when it fired: " + then);
+        return then == null || then.equals(alert.message())
+                ? Optional.empty()
+                : Optional.of("when it fired: " + Headline.retold(alert, then));
     }
 
     /** The changes that came before an alert, {@code rebooted at 02:58 CET, new kernel 6.12.9}; empty if there were none. */

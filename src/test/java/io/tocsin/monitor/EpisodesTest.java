@@ -17,6 +17,7 @@ import io.tocsin.model.Silence;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.responses.CommandResult;
+import io.tocsin.notify.NotificationText;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.Recipients;
@@ -101,6 +102,11 @@ class EpisodesTest extends SchedulesFixture {
                 .contains(
                         "back after 12m, so its escalation goes on",
                         "No acknowledgment after 10 minutes (the problem comes and goes)");
+        assertThat(fixture.notifications)
+                .filteredOn(one -> one.receiver().equals("boss"))
+                .flatMap(one -> NotificationText.lines(one))
+                .first()
+                .isEqualTo("Failing again after 12 minutes");
         assertThat(fixture.alert("app").id()).endsWith("-2");
     }
 

@@ -159,14 +159,14 @@ class NotificationTextTest {
                 .resolution(new Resolution(AT.plusSeconds(60), "back to normal", null))
                 .alert();
         assertThat(shown(notification(over, ChangeKind.RESOLVED, null, "back to normal")))
-                .isEqualTo("Resolved after 1 min: switch sw1 may have been down\n"
+                .isEqualTo("Resolved after 1 minute: switch sw1 may have been down\n"
                         + "HOST and web-2.vie.example.org could not be reached\nBack to normal");
     }
 
     @Test
     void bothVerbsOfAMessageAreInThePastTense() {
         assertThat(titleOfEnd("Redis is down, or refuses its exporter"))
-                .endsWith("Redis was down, or refused its exporter");
+                .isEqualTo("Resolved: Redis is back on n1 after 1 minute");
         assertThat(titleOfEnd("RabbitMQ is short of disk space, and blocks publishers"))
                 .endsWith("RabbitMQ was short of disk space, and blocked publishers");
         assertThat(titleOfEnd("12 blocks are bad")).endsWith("12 blocks were bad");
@@ -176,12 +176,14 @@ class NotificationTextTest {
     void theEndOfAnAlertNeverMixesTwoTenses() {
         assertThat(titleOfEnd("there is no power, and the battery is empty"))
                 .endsWith("there was no power, and the battery was empty");
-        assertThat(titleOfEnd("it is down, has no master, or refuses its exporter"))
-                .endsWith("it was down, had no master, or refused its exporter");
+        assertThat(titleOfEnd("it is stuck, has no master, or refuses its exporter"))
+                .endsWith("it was stuck, had no master, or refused its exporter");
         assertThat(titleOfEnd("Redis has reached maxmemory, and refuses writes"))
-                .endsWith("Redis has reached maxmemory, and refuses writes");
+                .endsWith("Redis had reached maxmemory, and refused writes");
         assertThat(titleOfEnd("the disk is 96 % full, so shards leave it"))
-                .endsWith("the disk is 96 % full, so shards leave it");
+                .endsWith("the disk was 96 % full, so shards left it");
+        assertThat(titleOfEnd("the disk is full, so shards flee")).endsWith("the disk is full, so shards flee");
+        assertThat(titleOfEnd("it contains \"sorry, it is gone\"")).endsWith("it contained \"sorry, it is gone\"");
     }
 
     private static String titleOfEnd(String message) {
@@ -200,7 +202,7 @@ class NotificationTextTest {
                         more));
         return shown(fired(alert))
                 .lines()
-                .filter(line -> line.startsWith("Consequences: "))
+                .filter(line -> line.startsWith("Also affected: "))
                 .findFirst()
                 .orElseThrow();
     }
@@ -219,13 +221,13 @@ class NotificationTextTest {
                                 "nodes_silent rack r1",
                                 "High load db-1{job=node, mountpoint=/var}")))
                 .isEqualTo(
-                        "Consequences: High load (/var) on db-1; nodes silent on rack r1;"
+                        "Also affected: High load (/var) on db-1; nodes silent on rack r1;"
                                 + " InstanceDown, node failure on web-1 and web-2; checkin (backup) on web-2.fra.example.org and 2 more");
         assertThat(consequences(
                         alert("node_failure", HOST, "HOST is down"),
                         0,
                         List.of("disk_usage HOST//var", "Slow HOST{a=1, b=1}", "Slow HOST{a=2, b=1}")))
-                .isEqualTo("Consequences: 2 × Slow, disk usage (/var)");
+                .isEqualTo("Also affected: 2 × Slow, disk usage (/var)");
     }
 
     @Test
@@ -242,14 +244,14 @@ class NotificationTextTest {
         String stands = " is over; the alert still stands";
         assertThat(shown(notification(
                         disk, ChangeKind.FIRED, Reason.RELEASED, "InstanceDown n2{job=node, team=db}" + stands)))
-                .endsWith("\nIts cause, InstanceDown on n2," + stands);
+                .endsWith("\nStill failing after the end of InstanceDown on n2");
         assertThat(shown(notification(disk, ChangeKind.FIRED, Reason.RELEASED, "node_silent n1" + stands)))
-                .endsWith("\nIts cause, node silent," + stands);
+                .endsWith("\nStill failing after the end of node silent");
         assertThat(shown(notification(
                         disk, ChangeKind.FIRED, null, "InstanceDown n2{job=node, team=db} has not fired so far")))
-                .endsWith("\nIts possible cause, InstanceDown on n2, has not fired so far");
+                .isEqualTo("n1: /var is full");
         assertThat(shown(notification(disk, ChangeKind.FIRED, Reason.RELEASED, "silence by ann" + stands)))
-                .endsWith("\nSilence by ann" + stands);
+                .endsWith("\nStill failing after the silence by ann");
     }
 
     @Test
@@ -269,7 +271,64 @@ class NotificationTextTest {
     void consequencesThatOnlyRepeatThatTheNodeIsDownAreLeftOut() {
         AlertBuilder down = alert("node_failure", HOST, "HOST is down");
         assertThat(shown(fired(down.alert().in(new Incident("1", List.of("node_silent " + HOST), 0)))))
-                .doesNotContain("Consequences");
+                .doesNotContain("Also affected");
         assertThat(consequences(down, 0, List.of("node_silent vm-1"))).endsWith("node silent on vm-1");
+    }
+
+    private static Notification siteEnded(String node, Resolution.Basis basis) {
+        Alert over = alert("component_unhealthy", node, node + " is down: status 502 from https://" + node)
+                .state(AlertState.RESOLVED)
+                .resolution(new Resolution(AT.plusSeconds(485), "back to normal", null, null, basis))
+                .alert();
+        return notification(over, ChangeKind.RESOLVED, null, "back to normal");
+    }
+
+    @Test
+    void siteIsBackOnlyAfterAGoodReading() {
+        assertThat(shown(siteEnded("shop", Resolution.Basis.RECOVERY)))
+                .isEqualTo(
+                        "Resolved: shop is back after 8 minutes\nThe fault was: status 502 from https://shop\nBack to normal");
+        assertThat(shown(siteEnded("shop", Resolution.Basis.RULES)))
+                .isEqualTo("Closed unconfirmed after 8 minutes: shop was down\nStatus 502 from https://shop\n"
+                        + "The rules were changed, and nothing has confirmed a repair");
+    }
+
+    @Test
+    void digestGivesNoCheckMarkToAnEndWithoutAGoodReading() {
+        Digest both = new Digest(
+                List.of(siteEnded("shop", Resolution.Basis.RECOVERY), siteEnded("blog", Resolution.Basis.RULES)), AT);
+
+        assertThat(both.title(ZoneOffset.UTC)).isEqualTo("2 alerts closed, 1 of them unconfirmed");
+        assertThat(both.lines(ZoneOffset.UTC))
+                .extracting(Digest.Line::text)
+                .containsExactly(
+                        "ℹ️ Closed unconfirmed after 8 minutes: blog was down: status 502 from https://blog (the rules were changed)",
+                        "✅ Resolved: shop is back after 8 minutes");
+    }
+
+    @Test
+    void returnThatAnEarlierReleaseHasStoredReadsAsAFailure() {
+        Alert disk = alert("disk_usage", "n1", "/var is full").alert();
+
+        assertThat(shown(notification(
+                        disk, ChangeKind.FIRED, null, "/var is full (back after 3m24s, so its escalation goes on)")))
+                .containsIgnoringCase("failing again after 3 minutes")
+                .doesNotContain("escalation");
+    }
+
+    @Test
+    void consequenceIsNamedWithoutItsMetric() {
+        assertThat(consequences(
+                        alert("broken", HOST, "it hangs"),
+                        0,
+                        List.of("postgresql_lock_waits HOST/pg_queries_beside_lock")))
+                .isEqualTo("Also affected: postgresql lock waits");
+    }
+
+    @Test
+    void figuresReadWellAtTheirExtremes() {
+        assertThat(shown(fired(alert("errors", "n1", "at least 100 % fail for 1 minutes, not 2.1 minutes")
+                        .alert())))
+                .isEqualTo("n1: 100 % fail for 1 minute, not 2.1 minutes");
     }
 }

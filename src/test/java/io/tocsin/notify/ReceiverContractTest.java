@@ -134,7 +134,8 @@ class ReceiverContractTest {
         Notification missed = over.with(over.alert().suppressed(maintenance)).because(Reason.DURING_MAINTENANCE);
         assertThat(receiver.skips(missed).isPresent())
                 .isEqualTo(receiver.getClass().getPackage().equals(PagerDutySettings.class.getPackage()));
-        assertThat(NotificationText.title(missed)).isEqualTo("Resolved during maintenance backup: n1: memory at 96 %");
+        assertThat(NotificationText.title(missed))
+                .isEqualTo("Resolved during maintenance backup: n1: memory was at 96 %");
     }
 
     @ParameterizedTest

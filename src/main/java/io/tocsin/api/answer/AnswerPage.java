@@ -251,7 +251,7 @@ public final class AnswerPage {
             EffectsText.relations(alert).forEach(one -> fact(one.label(), one.said()));
         }
         if (!AlertNames.consequences(alert).isEmpty()) {
-            fact("Consequences", Text.cut(AlertNames.consequences(alert), FIRST_CHARACTERS));
+            fact("Also affected", Text.cut(AlertNames.consequences(alert), FIRST_CHARACTERS));
         }
         if (alert.resolution() != null) {
             fact(

@@ -36,6 +36,7 @@ public final class ComponentHealthState {
             int failures,
             String error,
             Object connection,
+            Map<String, Object> page,
             double tookMs,
             Duration ttl,
             Map<String, String> labels) {}
@@ -78,7 +79,17 @@ public final class ComponentHealthState {
                 : failures < UNHEALTHY_AFTER + (connection == null ? 0 : 1)
                         ? HealthStatus.DEGRADED
                         : HealthStatus.UNHEALTHY;
-        checks.put(probe.name(), new Check(status, failures, answer.error(), connection, tookMs, ttl, probe.labels()));
+        checks.put(
+                probe.name(),
+                new Check(
+                        status,
+                        failures,
+                        answer.error(),
+                        connection,
+                        failedPage(probe, answer),
+                        tookMs,
+                        ttl,
+                        probe.labels()));
         Set<String> waiting = undecided.computeIfAbsent(key(probe), any -> new HashSet<>());
         if (status != HealthStatus.DEGRADED) {
             waiting.remove(probe.name());
@@ -114,6 +125,7 @@ public final class ComponentHealthState {
         if (worst.error != null) {
             details.put("error", worst.error);
         }
+        details.putAll(worst.page);
         if (worst.connection != null) {
             details.put(HealthCheck.CONNECTION, worst.connection);
         }
@@ -121,6 +133,26 @@ public final class ComponentHealthState {
                 LabelSets.agreed(checks.values().stream().map(Check::labels).toList());
         Head head = Head.of(probe.cluster(), probe.node(), now, ttl).describedBy(labels);
         return new ComponentHealth(head, probe.component(), worst.status, details, now);
+    }
+
+    /** What rules need to word the failure of a page and to choose its runbook; empty for a pass, and for other probes. */
+    private static Map<String, Object> failedPage(ProbeSettings probe, ProbeResult answer) {
+        Map<String, Object> found = answer.details();
+        if (answer.result() == CheckResult.PASS
+                || !(probe.target() instanceof ProbeSettings.Http http)
+                || !found.containsKey("url")) {
+            return Map.of();
+        }
+        int status = found.get("status") instanceof Number number ? number.intValue() : 0;
+        boolean isError = status >= 400 && status != http.status();
+        String otherwise = answer.result() == CheckResult.TIMEOUT ? "timeout" : status == 0 ? "connection" : "content";
+        Map<String, Object> page =
+                new TreeMap<>(Map.of("url", found.get("url"), "failure", isError ? "status" : otherwise));
+        // otherwise the status may be that of another address
+        if (isError && !found.containsKey("redirected_to") && !found.containsKey("proxy")) {
+            page.put("status", status);
+        }
+        return page;
     }
 
     private static Component key(ProbeSettings probe) {

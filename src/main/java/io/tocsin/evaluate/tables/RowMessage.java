@@ -87,6 +87,9 @@ record RowMessage(List<Part> parts) {
             return new Part(
                     Shows.valueOf(name.toUpperCase(Locale.ROOT)), null, format == null ? unit : unit.as(kind(format)));
         }
+        if (name.equals("labels") && "all".equals(format)) {
+            return new Part(Shows.SERIES, null, null);
+        }
         if (format != null && !name.equals("label")) {
             throw new IllegalArgumentException("the label " + name + " takes no format; " + ALLOWED);
         }

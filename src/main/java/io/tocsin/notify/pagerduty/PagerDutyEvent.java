@@ -134,7 +134,7 @@ final class PagerDutyEvent {
         if (alert.firedValue() != null) {
             details.put("fired_value", plain(alert.firedValue()));
         }
-        String detail = NotificationText.detail(notification);
+        String detail = NotificationText.rewordedDetail(notification);
         if (!detail.isEmpty()) {
             details.put("detail", Text.clean(detail));
         }

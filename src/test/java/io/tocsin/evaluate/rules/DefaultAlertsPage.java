@@ -143,7 +143,9 @@ final class DefaultAlertsPage {
                 .filter(finding -> finding.raises(alert.alertType()))
                 .findFirst()
                 .map(finding -> finding.first(".runbook"))
-                .map(call -> call.argument(0).literal())
+                .map(call -> call.argument(0).code().startsWith("runbookOf(")
+                        ? "docs/runbooks/component.md"
+                        : call.argument(0).literal())
                 .orElse(null);
     }
 

@@ -37,7 +37,8 @@ class FleetMessagesIT {
             """;
 
     private static final Pattern HOST = Pattern.compile("\\b(?:(?:web|app|db-primary)-\\d+|shop|prometheus)\\b");
-    private static final Pattern ANSWER = Pattern.compile("^.*?(?:Acknowledged by|Resolved after) [^:]++: ");
+    private static final Pattern ANSWER =
+            Pattern.compile("^.*?(?:Acknowledged by|(?:Resolved|Closed unconfirmed) after) [^:]++: ");
 
     private static List<Message> messages;
 
@@ -189,7 +190,7 @@ class FleetMessagesIT {
                         "🚨 switch sw1 may be down",
                         "🚨 Instance app-1.vie.example.org:9100 down",
                         "⚠️ monitoring system prometheus.vie.example.org:9090 is silent",
-                        "🚨 shop.example.org: site is unhealthy");
+                        "🚨 shop.example.org is down");
     }
 
     @Test

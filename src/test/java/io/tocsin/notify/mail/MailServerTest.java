@@ -106,7 +106,8 @@ class MailServerTest {
                 .startsWith("🚨 n1: memory at 96 %")
                 .contains("Value: 96 % (max 85 %)", "Open in Tocsin: http://127.0.0.1:8626/#/alerts/");
         assertThat(part(resolved, 0))
-                .contains("✅", "Resolved after 5 min: n1: memory at 96 %", "A fresh reading is below the limit");
+                .contains(
+                        "✅", "Resolved after 5 minutes: n1: memory was at 96 %", "A fresh reading is below the limit");
         assertThat(fired.getSentDate().toInstant()).isEqualTo(SampleNotifications.T0);
     }
 
@@ -181,7 +182,7 @@ class MailServerTest {
         assertThat(message.getAllRecipients())
                 .containsExactly(
                         new InternetAddress("ann@example.org", "Ann, on call"), new InternetAddress("bob@example.org"));
-        assertThat(part(message, 0)).contains("zażółć 🚨", "Consequences: a, \"b\"", " and 3 more");
+        assertThat(part(message, 0)).contains("zażółć 🚨", "Also affected: a, \"b\"", " and 3 more");
         assertThat(part(message, 1))
                 .contains("a, &quot;b&quot; &lt;i&gt;c&lt;/i&gt; &#39;d&#39;")
                 .doesNotContain("<i>");

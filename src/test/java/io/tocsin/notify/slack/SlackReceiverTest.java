@@ -162,7 +162,7 @@ class SlackReceiverTest {
         assertThat(blocks(0)).contains("Acknowledged by anna: n1: memory at 96 %", "on it");
         deliver(SampleNotifications.notification("slack", "n1", 3, ChangeKind.RESOLVED));
         assertThat(blocks(1))
-                .contains("\"color\":\"good\"", "✅ Resolved after 5 min: n1", "A fresh reading is below the limit");
+                .contains("\"color\":\"good\"", "✅ Resolved after 5 minutes: n1", "A fresh reading is below the limit");
     }
 
     @Test
@@ -179,7 +179,7 @@ class SlackReceiverTest {
                         .resolution(new Resolution(SampleNotifications.T0, "back to normal", null, 61.0))
                         .alert(),
                 ChangeKind.RESOLVED));
-        assertThat(blocks(1)).contains("Back to normal, now 61");
+        assertThat(blocks(1)).contains("Back to normal, now 61 %");
     }
 
     @Test

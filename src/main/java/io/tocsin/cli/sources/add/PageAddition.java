@@ -246,7 +246,7 @@ final class PageAddition {
         return keys;
     }
 
-    /** An alert names it, as in "site is unhealthy" or "api-health is unhealthy". */
+    /** An alert names it, as in "api-health is down". For "site", it names the host instead. */
     private String component(Address.Page page) {
         String path = Names.of(page.url().getRawPath());
         return Names.free(
