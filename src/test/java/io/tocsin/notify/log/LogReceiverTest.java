@@ -59,7 +59,7 @@ class LogReceiverTest {
                 .alert();
         assertThat(logged(SampleNotifications.notification("log", over, ChangeKind.RESOLVED))
                         .getFormattedMessage())
-                .endsWith("was critical; back to normal for 15s, now 61 · when it fired: memory was at 89 %");
+                .endsWith("was critical; back to normal for 15s, now 61 · when it fired: memory at 89 %");
     }
 
     @Test
