@@ -16,6 +16,7 @@ import io.tocsin.cli.rules.update.KeptFileCheck;
 import io.tocsin.cli.rules.update.UpdatePlan;
 import io.tocsin.cli.run.check.CriticalAlertCheck;
 import io.tocsin.cli.run.check.NodeCheck;
+import io.tocsin.cli.run.check.ProbeExceptionCheck;
 import io.tocsin.cli.run.check.ReferenceCheck;
 import io.tocsin.cli.run.check.RotaCheck;
 import io.tocsin.cli.run.check.TestPageCheck;
@@ -367,12 +368,14 @@ public final class CheckCommand extends Subcommand {
             checked = rules.check(folder, alone);
             List<RuleProblem> all = new ArrayList<>(checked.problems());
             all.addAll(new ReferenceCheck(checked.references(), loaded, configFile).found(folder));
+            Map<String, String> texts = RuleFolder.read(folder, alone).texts();
             all.addAll(keptFiles.warnings(
-                    RuleFolder.read(folder, alone).texts(),
+                    texts,
                     checked.references(),
                     loaded == null ? null : loaded.settings().sources().exporters()));
             if (loaded != null) {
                 all.addAll(NodeCheck.found(checked.references(), loaded.settings()));
+                all.addAll(ProbeExceptionCheck.found(texts, loaded.settings().probes()));
             }
             all.stream()
                     .map(each -> new RuleProblem(

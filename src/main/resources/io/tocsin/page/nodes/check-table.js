@@ -64,10 +64,10 @@ export function loadChecks(only, maxAge = REFRESH_MS) {
   };
 }
 
-function ofProbe({ name, cluster, node, labels, target, result, fresh, error, duration_ms: ms, checked_at: at, certificate_expires_at: expires }) {
+function ofProbe({ name, cluster, node, labels, component, target, result, fresh, error, duration_ms: ms, checked_at: at, certificate_expires_at: expires }) {
   const health = result !== 'pass' ? 'unhealthy' : fresh ? 'healthy' : 'degraded';
   return {
-    kind: 'probe', name, cluster, node, labels, target, health, ms, at, expires, problem: error,
+    kind: 'probe', name, cluster, node, labels, component, target, health, ms, at, expires, problem: error,
     state: fresh || result !== 'pass' ? PROBE_STATES[result] ?? result : 'silent',
   };
 }

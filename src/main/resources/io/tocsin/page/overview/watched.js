@@ -228,7 +228,7 @@ function isFoundBy({ check, detail }, name) {
  * @param {Node} node
  * @param {Check[]} checks those of the node
  */
-function isServer({ usage = {}, stale_usage: stale, components = [] }, checks) {
+export function isServer({ usage = {}, stale_usage: stale, components = [] }, checks) {
   const isFromOutside = (/** @type {Check} */ check) => check.kind === 'job' || isProbe(check);
   const reports = Object.values(usage).some((figure) => figure !== null) || stale || !checks.every(isFromOutside)
     || components.some((one) => !OWN_COMPONENT.test(one.component) && !checks.some(({ name }) => isFoundBy(one, name)));

@@ -6,12 +6,14 @@ import { html, nothing } from '../lib/lit-html.js';
 import { capitalize, formatCount } from '../format.js';
 import { iconLabel } from '../icons.js';
 import { cachedGet } from '../query-cache.js';
+import { alertsOfItsProbe } from './probe-alerts.js';
 
 /**
  * @typedef {{file: string, line: number, alert?: string, severity?: string, node?: string, labels?: string, limit?: number,
  *   hold?: string, becomes?: string}} ExceptionRow
  * @typedef {{alert_type: string, severity: ?string, limit: ?number}} Raised
- * @typedef {{alert_type: string, severity: string, node: ?string, subject: string, labels?: Object<string, string>, value: ?number,
+ * @typedef {import('./probe-alerts.js').Key & {labels?: Object<string, string>}} Key
+ * @typedef {{alert_type: string, severity: string, cluster: string, node: ?string, subject: string, labels?: Object<string, string>, value: ?number,
  *   limit: ?number, limit_type: ?string, rules?: {name: string, file: string}[]}} Alert
  */
 
@@ -70,18 +72,21 @@ export function exceptionTable(rows) {
  * The rows that change an alert for its host alone, each after what it does.
  * @param {Alert} alert
  * @param {Raised} [raised] the finding of its rule, if that is known
+ * @param {Key[]} [together] all alerts of its probe, which get a line each
  * @returns {string[][]}
  */
-export function offeredRows(alert, raised) {
-  /** @param {Partial<Record<keyof ExceptionRow, string | number | null>>} cells */
-  const row = (cells) => COLUMNS.map((name) => csvCell(String({ alert: alert.alert_type, ...place(alert), ...cells }[name] ?? ''))).join(',');
-  const rows = [['Another hold', row({ hold: '30m' })], ['Switch it off', row({ becomes: 'off' })]];
+export function offeredRows(alert, raised, together = []) {
+  /** @type {(cells: Partial<Record<keyof ExceptionRow, string | number | null>>, key?: Key) => string} */
+  const row = (cells, key = alert) => COLUMNS.map((name) => csvCell(String({ alert: key.alert_type, ...place(key), ...cells }[name] ?? ''))).join(',');
+  /** @param {Partial<ExceptionRow>} cells */
+  const all = (cells) => (together.length ? together : [alert]).map((key) => row(cells, key)).join('\n');
+  const rows = [['Another hold', all({ hold: '30m' })], ['Switch it off', all({ becomes: 'off' })]];
   return typeof raised?.limit === 'number' ? [['Another limit', row({ severity: raised.severity, limit: nextLimit(alert, raised.limit) })], ...rows] : rows;
 }
 
 /**
  * The cells that select the node and the part of it that an alert is about.
- * @param {Alert} alert
+ * @param {Key} alert
  * @returns {{node: string, labels: string}}
  */
 function place({ node: named, subject, labels = {} }) {
@@ -126,12 +131,18 @@ export function exceptionFields(alert) {
   /** @type {{name: string, raises?: Raised[]}[] | undefined} */
   const rules = cachedGet('/api/v1/rules', REFRESH_MS).data?.rules;
   const raises = rules?.find(({ name }) => name === rule.name)?.raises;
+  const probe = alertsOfItsProbe(alert);
+  if (!probe) return html`<p class="muted">Loading…</p>`;
   /** @param {{target: HTMLInputElement}} event */
   const select = ({ target }) => target.select();
   /** @param {string[]} offered */
   const field = ([title, text]) => html`<label class="field"><span>${title}</span>
-    <input readonly .value=${text} @focus=${select}></label>`;
+    ${text.includes('\n')
+    ? html`<textarea readonly wrap="off" rows=${text.split('\n').length} .value=${text} @focus=${select}></textarea>`
+    : html`<input readonly .value=${text} @focus=${select}>`}</label>`;
   return html`<div class="stack">
     <p class="small">Copy a row into <code>rules/site/exceptions.csv</code>, right below the header, and adjust its value.</p>
-    ${[['Header', COLUMNS.join(',')], ...offeredRows(alert, raises?.find(({ alert_type: type }) => type === alert.alert_type))].map(field)}</div>`;
+    ${probe.keys.length ? html`<p class="small">A failing probe raises several alerts, so copy all rows of a box.
+      They apply only to the ${probe.probes.length > 1 ? 'probes' : 'probe'} <bdi>${probe.probes.join(', ')}</bdi>.</p>` : nothing}
+    ${[['Header', COLUMNS.join(',')], ...offeredRows(alert, raises?.find(({ alert_type: type }) => type === alert.alert_type), probe.keys)].map(field)}</div>`;
 }
