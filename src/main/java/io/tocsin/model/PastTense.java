@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 
 /** Puts what an alert says into the past tense, for the message about its end. It knows the verbs of the default rules. */
 final class PastTense {
-    /** Only the listed forms count, as "use", "writes" and "runs" are more often nouns. */
+    /** Only the listed forms count, as "use" and "writes" are more often nouns. */
     private static final Map<String, String> PAST = table("""
             is/was are/were has,have/had does,do/did can/could cannot/could_not may/may_have_been
             accepts/accepted answers/answered applies/applied asks/asked blocks/blocked carries/carried closes/closed
             commits/committed completes/completed confirms/confirmed contains/contained differs/differed end/ended evicts/evicted
-            fail,fails/failed fills/filled finds/found grows/grew hang,hangs/hung holds/held keep,keeps/kept lack,lacks/lacked
+            fail,fails/failed fills/filled finds/found gets/got grows/grew hang,hangs/hung holds/held keep,keeps/kept lack,lacks/lacked
             leave,leaves/left makes/made moves/moved needs/needed pass/passed pile,piles/piled reach,reaches/reached reads/read
-            redirects/redirected refuse,refuses/refused reports/reported responds/responded seems/seemed sees/saw stays/stayed
+            redirects/redirected refuse,refuses/refused reports/reported responds/responded runs/ran seems/seemed sees/saw stays/stayed
             stop,stops/stopped supplies/supplied takes/took times/timed uses/used wait,waits/waited
             """);
 
@@ -32,7 +32,7 @@ final class PastTense {
     private static final Pattern WORD = Pattern.compile("\"[^\"]*+\"|[^\\s,:;]++");
 
     private static final Pattern CLAUSE = Pattern.compile(
-            "\\G(?:\"[^\"]*+\"|.)(?:\"[^\"]*+\"|(?![,:;] | (?:or|while|that|because) ).)*+", Pattern.DOTALL);
+            "\\G(?:\"[^\"]*+\"|.)(?:\"[^\"]*+\"|(?![,:;] |(?<!,) (?:and|or|while|that|because) ).)*+", Pattern.DOTALL);
     private static final Pattern WITH_OWN_VERB = Pattern.compile(", (?:and|or|so|which) ");
     private static final Pattern WITHOUT_VERB = Pattern.compile(" (?:still |saturated )?at -?\\d++(?!:)");
 
@@ -73,7 +73,10 @@ final class PastTense {
         boolean seemsPast = false;
         for (int i = 0; i < words.size(); i++) {
             MatchResult word = words.get(i);
-            String before = i == 0 ? "" : words.get(i - 1).group();
+            // two spaces are left by a label that the series lacks
+            String before = i == 0 || clause.startsWith("  ", words.get(i - 1).end())
+                    ? ""
+                    : words.get(i - 1).group();
             String next = i + 1 == words.size() ? "" : words.get(i + 1).group();
             if (PAST_ALREADY.contains(word.group())) {
                 return Optional.of(clause);
@@ -90,6 +93,8 @@ final class PastTense {
     private static boolean isVerb(String before, String word, String next) {
         return switch (word) {
             case "is", "are", "has", "cannot" -> true;
+            case "runs" -> next.equals("for");
+            case "commits" -> !next.isEmpty() && !PAST.containsKey(next);
             case "may" -> next.equals("be");
             case "times" -> next.equals("out");
             // in "12 blocks are bad", the second one is the verb

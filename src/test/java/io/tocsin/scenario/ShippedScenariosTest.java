@@ -29,7 +29,7 @@ class ShippedScenariosTest {
     private static final Path RULES = Path.of("rules");
     private static RuleSet rules;
 
-    /** Two tests look at the results of each file, which is played once for both. */
+    /** Several tests look at the results of each file, which is played once for all. */
     private static final Map<Path, List<CaseResult>> PLAYED = new TreeMap<>();
 
     @BeforeAll
@@ -87,6 +87,17 @@ class ShippedScenariosTest {
                                 .contains(rule.name())))
                 .as("rules that the scenario beside them does not fire")
                 .isEmpty();
+    }
+
+    @Test
+    void everyDefaultMessageReadsWell() throws Exception {
+        Set<String> faults = new TreeSet<>();
+        for (Path file : files()) {
+            played(file).stream().flatMap(MessageLint::faults).forEach(faults::add);
+        }
+        assertThat(faults).isEmpty();
+        assertThat(MessageLint.faults("low", "certificate_days_left at 6.39, limit 14, 1 disks"))
+                .hasSize(3);
     }
 
     /** In CPU time of one thread, as other processes may run; the first round also loads classes. */

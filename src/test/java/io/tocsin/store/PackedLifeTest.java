@@ -3,11 +3,16 @@ package io.tocsin.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.Life;
+import io.tocsin.model.Resolution;
 import io.tocsin.model.Severity;
+import io.tocsin.model.Suppression;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -64,5 +69,23 @@ class PackedLifeTest {
         assertThatThrownBy(() -> packed.life(bytes)).hasMessageContaining("version 9, not 1");
         assertThatThrownBy(() -> packed.life(packed.pack(LIFE.alert(), List.of())))
                 .hasMessageContaining("found 2 of 3 parts");
+    }
+
+    @Test
+    void factsComeBackWhateverTheirWords() {
+        List<Circumstance> facts = List.of(new Circumstance(Circumstance.Kind.RETURNED, "any\nwords", "3m"));
+        Suppression.CauseName cause = new Suppression.CauseName("High load", "rack r1");
+        Alert alert = AlertBuilder.of(LIFE.alert().key(), Instant.EPOCH)
+                .resolution(new Resolution(Instant.EPOCH, "any words", null, null, Resolution.Basis.RULES))
+                .alert()
+                .suppressed(new Suppression(
+                        Suppression.Kind.CONSEQUENCE, "1", null, "any words", Instant.EPOCH, null, null, false, cause));
+
+        byte[] bytes = packed.pack(alert, facts);
+
+        assertThat(packed.circumstances(bytes)).isEqualTo(facts);
+        assertThat(packed.alert(bytes).resolution()).isEqualTo(alert.resolution());
+        assertThat(packed.alert(bytes).suppression().cause()).isEqualTo(cause);
+        assertThat(packed.circumstances(packed.pack(LIFE))).isNull();
     }
 }
