@@ -1,4 +1,4 @@
-# After an edit of the table, a team passes from a wider cause to its switch. A step is repeated before its interval has passed.
+# An edit gives several teams of one cause the same row. Its step must keep one interval for all of them.
 seed: 811028
 installation:
   teams: [db, shop, web]

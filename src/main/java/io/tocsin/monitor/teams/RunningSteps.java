@@ -50,7 +50,7 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
     }
 
     /** A team with the times that consequences have brought from another cause, if those began first. */
-    AffectedTeam inheriting(AffectedTeam team, StepProgress inherited) {
+    AffectedTeam withInheritedTimes(AffectedTeam team, StepProgress inherited) {
         boolean isEarlier = inherited != null
                 && team.ack() == null
                 && team.level() <= inherited.level()
@@ -62,7 +62,7 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
      * The schedule of the cause itself, in which the steps that it shares with a team count from when they began under another cause. That
      * may also be the own route of a switch or an outage which a new cause holds back.
      */
-    Schedule inheriting(Schedule own, ConsequenceIndex.Team members) {
+    Schedule scheduleOfCause(Schedule own, ConsequenceIndex.Team members) {
         Schedule schedule = members.inherited == null ? own : withEarlierRows(own, members.inherited);
         if (cause.alert().level() > 0 || !cause.tracking().heard().isEmpty()) {
             return schedule;

@@ -170,7 +170,7 @@ public final class TeamUpdates {
                 AffectedTeam.TeamRoute route = route(members, sample.alert(), stored);
                 AffectedTeam before = runs ? stored : predecessor(members.key, route);
                 if (announced && route.severity() == alert.severity()) {
-                    ownSchedule = steps.inheriting(ownSchedule, members);
+                    ownSchedule = steps.scheduleOfCause(ownSchedule, members);
                 }
                 if (!announced
                         || !isNeeded(members, route)
@@ -179,14 +179,19 @@ public final class TeamUpdates {
                     tellOfSilence(members, route, stored);
                     continue;
                 }
-                AffectedTeam team = steps.inheriting(
+                AffectedTeam team = steps.withInheritedTimes(
                         before == null ? steps.begin(members, route) : before.as(members.key, route),
                         members.inherited);
                 if (!runs) {
                     team = before == null
                             ? team.with(escalations.afterGap(team.schedule(), sample.alert(), now))
                             : team;
-                    team = withEarlierAck(withSharedRows(team, team.schedule().rows()), stored);
+                    team = withEarlierAck(
+                            withSharedRows(
+                                    team,
+                                    team.schedule().rows(),
+                                    cause.tracking().affected()),
+                            stored);
                     begun.add(team);
                 }
                 if (before == null) {
@@ -201,6 +206,7 @@ public final class TeamUpdates {
             teams.replaceAll((key, team) -> running.contains(key) ? team : stopped(team, announced));
             if (!begun.isEmpty()) {
                 details.add("its consequences affect " + names(begun));
+                shareNewRows(begun);
             }
             for (String key : List.copyOf(teams.keySet())) {
                 if (running.contains(key)) {
@@ -361,13 +367,13 @@ public final class TeamUpdates {
          *
          * @param kept the rows that go on at the team's own pace
          */
-        private AffectedTeam withSharedRows(AffectedTeam team, List<Schedule.Row> kept) {
+        private AffectedTeam withSharedRows(AffectedTeam team, List<Schedule.Row> kept, List<AffectedTeam> others) {
             Set<String> lacking = new HashSet<>();
             rows(team.route().consequenceId()).forEach(row -> lacking.add(row.key()));
             kept.forEach(row -> lacking.remove(row.key()));
             Alert sample = alerts.life(team.route().consequenceId()).alert();
             Schedule schedule = team.schedule();
-            for (AffectedTeam other : cause.tracking().affected()) {
+            for (AffectedTeam other : others) {
                 if (other.waitsForAnswer()
                         && other.route().severity().compareTo(team.route().severity()) >= 0) {
                     for (Schedule.Row row : other.schedule().rows()) {
@@ -382,6 +388,25 @@ public final class TeamUpdates {
                 }
             }
             return team.with(schedule);
+        }
+
+        /** A row that an edit gives several teams at once has one schedule too, that of the team which was affected first. */
+        private void shareNewRows(List<AffectedTeam> begun) {
+            List<AffectedTeam> earlier = new ArrayList<>();
+            begun.sort(Comparator.comparing(team -> StepProgress.of(team).origin()));
+            for (AffectedTeam one : begun) {
+                AffectedTeam team =
+                        withSharedRows(teams.get(one.key()), one.schedule().rows(), earlier);
+                teams.put(team.key(), team);
+                if (StepProgress.of(team).origin().isBefore(now)) {
+                    earlier.add(followingRows(team));
+                }
+            }
+        }
+
+        private AffectedTeam followingRows(AffectedTeam team) {
+            Life sample = alerts.life(team.route().consequenceId());
+            return team.with(escalations.follow(progress(team, index.team(alert.id(), team.key()), sample), now));
         }
 
         /** An acknowledgement also holds for later consequences of the same people, unless these are more severe. */
@@ -440,7 +465,7 @@ public final class TeamUpdates {
         AffectedTeam resumed(AffectedTeam before) {
             AffectedTeam team = before.resumed(now);
             return team.running() && alerts.life(team.route().consequenceId()) != null
-                    ? withSharedRows(team, List.of())
+                    ? withSharedRows(team, List.of(), cause.tracking().affected())
                     : team;
         }
 
@@ -448,8 +473,7 @@ public final class TeamUpdates {
         private AffectedTeam advance(AffectedTeam before) {
             ConsequenceIndex.Team members = index.team(alert.id(), before.key());
             Life sample = alerts.life(before.route().consequenceId());
-            Schedule schedule = escalations.follow(progress(before, members, sample), now);
-            AffectedTeam team = before.with(schedule);
+            AffectedTeam team = followingRows(before);
             if (sample.tracking().isNormal()
                     || index.show(sample.alert().id(), escalations.levelForRules(progress(team, members, sample)))) {
                 return team;
