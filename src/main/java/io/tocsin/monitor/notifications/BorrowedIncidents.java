@@ -73,10 +73,11 @@ final class BorrowedIncidents {
     /** The same for an alert that was just released, but is routed to no receiver that keeps incidents by now. Returns whether it has got one. */
     boolean giveBackTo(Life released, Instant now) {
         Alert cause = ended.remove(released.alert().id());
-        if (cause != null) {
-            giveBack(released, cause, Cause.READING, now);
+        if (cause == null || isStillHeld(released.alert().id())) {
+            return false;
         }
-        return cause != null;
+        giveBack(released, cause, Cause.READING, now);
+        return true;
     }
 
     private void giveBack(Life life, Alert cause, Cause trigger, Instant now) {
@@ -105,6 +106,7 @@ final class BorrowedIncidents {
     /** Whether another cause, or the rest of a group, keeps an incident open that an alert has begun. */
     private boolean isStillHeld(String alertId) {
         return alerts.openLives().stream()
+                .filter(life -> !life.alert().id().equals(alertId))
                 .map(life -> life.alert().incidentId())
                 .anyMatch(other -> other != null && firstAlertOf(other).equals(alertId));
     }
