@@ -1,4 +1,4 @@
-# A team with the default escalation passes to another cause after its hours have begun again. Its second level comes five minutes early.
+# A team passes to another cause after its hours have begun again, and goes on with the second level of the default escalation.
 seed: 813587
 installation:
   teams: [db, shop]

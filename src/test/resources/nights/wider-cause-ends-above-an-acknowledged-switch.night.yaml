@@ -1,4 +1,4 @@
-# An application fails below an acknowledged switch. A wider cause then opens an incident that lists it, and closes that while it still fails.
+# An application fails below an acknowledged switch. The incident of a wider cause lists it, and may end because the switch covers it.
 seed: 810624
 installation:
   teams: [db, shop, web]

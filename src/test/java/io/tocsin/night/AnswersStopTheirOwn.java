@@ -122,12 +122,13 @@ final class AnswersStopTheirOwn implements Invariant {
                                 && Collections.disjoint(manual.standing(one, at).possibleRoutes(), routes));
     }
 
-    /** What outlasts the repair of its group pages again from level 0, which may be within the resolve delay of the repaired alert. */
+    /** What outlasts the repair of its group pages again from level 0, within the resolve delay of the repaired alert or the wait after it. */
     private static boolean pagesAfterARepair(Manual manual, History alert, int at) {
         return manual.transcript.alerts.values().stream()
                         .anyMatch(other -> at < other.endedAt
-                                && other.endedAt <= at + Span.MINUTE
-                                && manual.mayShareAFault(other, alert))
+                                        && other.endedAt <= at + Span.MINUTE
+                                        && manual.mayShareAFault(other, alert)
+                                || Exemptions.waitsAfter(manual, other, alert, at))
                 && manual.planned().stream()
                         .anyMatch(one -> one.alert() == alert && one.at() == at && NobodyElseIsNotified.isRelease(one));
     }
@@ -172,7 +173,9 @@ final class AnswersStopTheirOwn implements Invariant {
                             || Exemptions.withStandIns(manual, alert, call.at()).stream()
                                             .anyMatch(one -> manual.mayShareAFault(call.alert(), one))
                                     && call.alert().endedAt > alert.firedAt)
-                    && (manual.mayBeStep(call, alert, step) || isOnTheClockOfItsTeam(manual, call, step))) {
+                    && (manual.mayBeStep(call, alert, step)
+                            || isOnTheClockOfItsTeam(manual, call, step)
+                            || isTakenWithALaterStep(manual, call, route, step))) {
                 last = call.at();
                 asCause = !episode.contains(call.alert());
             }
@@ -187,6 +190,24 @@ final class AnswersStopTheirOwn implements Invariant {
         int first = nextOfQuorum && !manual.causes(alert, since).isEmpty() ? ofCause : step.after();
         int from = last < 0 ? since + first : Math.max(last + every, since + Math.max(step.after(), every));
         return new Span(Math.max(since, last + 1), from + ThreePromises.PATIENCE);
+    }
+
+    /** A step whose people cannot be reached is taken at once on the way to a later one, and is one message with the first page. */
+    private static boolean isTakenWithALaterStep(Manual manual, Message call, Route route, Row.Step step) {
+        Span then = new Span(call.decidedAt(), call.decidedAt());
+        List<String> people = step.to().stream()
+                .flatMap(name -> manual.members(name).stream())
+                .toList();
+        return people.contains(Installation.person(call.receiver()))
+                && people.stream().allMatch(person -> manual.isUnreachable(person, then))
+                && route.steps().stream()
+                        .filter(later -> later.after() > step.after())
+                        .flatMap(later -> later.to().stream())
+                        .filter(name -> !step.to().contains(name))
+                        .anyMatch(name -> manual.deliveries.attempts().stream()
+                                .anyMatch(one -> one.alert() == call.alert()
+                                        && one.decidedAt() == call.decidedAt()
+                                        && manual.wentTo(one, name)));
     }
 
     /** A step that a team has reached under another alert goes out with the news of its present cause. */

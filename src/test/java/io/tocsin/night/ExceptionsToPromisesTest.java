@@ -157,6 +157,25 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void acknowledgedCauseExcusesNoChatFromReadingWhatStillFails() {
+        assertFinds(KeptNights.read("wider-cause-ends-above-an-acknowledged-switch"), LAST_WORD, played -> {
+            Message plainEnd = played.messages.get(played.messages.size() - 1);
+            played.messages.removeIf(to("slack").and(about("nodes_unreachable switch")));
+            played.messages.replaceAll(one -> to("slack").test(one) && !one.tells()
+                    ? new Message(one.at(), one.decidedAt(), "slack", one.alert(), plainEnd.sent(), one.thread(), true)
+                    : one);
+        });
+    }
+
+    @Test
+    void responseToALostQuorumCoversOnlyALikelyConsequenceThatWasShown() {
+        assertFinds(
+                KeptNights.read("second-cause-appears-during-a-repair"),
+                NOT_SHOWN,
+                without(about("quorum_lost").and(to("db-chat"))));
+    }
+
+    @Test
     void warningDoesNotStandForARiseOutsideTheHours() {
         assertFinds(KeptNights.read("rise-outside-the-hours"), UNTOLD, without(Message::isCritical));
     }

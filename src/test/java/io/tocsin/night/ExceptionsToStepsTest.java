@@ -84,6 +84,37 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void stepsCountFromThePageAfterARepair() {
+        assertFinds(KeptNights.read("steps-wait-for-the-end-of-a-repair"), MISSED, later(90, to("ops-b-phone")));
+    }
+
+    @Test
+    void stepOfAnUnreachableRotaIsUsedUpOnlyForALaterOne() {
+        assertFinds(
+                KeptNights.read("steps-are-used-up-for-an-unreachable-rota"),
+                MISSED,
+                without(to("shop-lead-phone").and(between(2800, 2900))));
+    }
+
+    @Test
+    void teamInheritsNoLevelBeforeItsTime() {
+        assertFinds(
+                KeptNights.read("inherited-level-comes-early"),
+                NOT_DUE,
+                again(to("ops-b-phone"), "manager-phone", 540));
+    }
+
+    @Test
+    void chatIsNotPagedAgainForAFirstCriticalConsequence() {
+        row("shop", "shop-chat");
+        die(600, END, "n1");
+        events.add(new Event.Firing(new Span(700, END), "Slow", "n1", Map.of("team", "shop", "severity", "warning")));
+        fires(1200, END, "AppDown", "shop");
+
+        assertFinds(REPEATED, again(to("shop-chat"), "shop-chat", 500));
+    }
+
+    @Test
     void furtherAlertOfAGroupRestartsNoStep() {
         row("db", "db-chat", step("db-lead", 600, 0));
         fails(600, END, "n1", Layer.CACHE);

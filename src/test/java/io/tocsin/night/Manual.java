@@ -701,7 +701,9 @@ final class Manual {
 
     /** The table of shipped causes. */
     private boolean isShippedCause(History cause, History other) {
-        if (other.type().equals("quorum_lost") && !cause.type().equals("nodes_unreachable")) {
+        // the note about a mistyped label has no node, but stands for no servers
+        if (Chains.isAboutALabel(cause.first)
+                || other.type().equals("quorum_lost") && !cause.type().equals("nodes_unreachable")) {
             return false;
         }
         if (isAboutSeveralNodes(cause)) {

@@ -119,7 +119,7 @@ final class NobodyElseIsNotified implements Invariant {
         boolean called = Stream.concat(manual.transcript.messages.stream(), manual.transcript.refusals.stream())
                 .anyMatch(call -> (call.calls() || call != news && call.sent().isQuiet())
                         && call.at() <= news.at()
-                        && Installation.person(call.receiver()).equals(Installation.person(news.receiver()))
+                        && call.receiver().equals(news.receiver())
                         && (call.thread().equals(news.thread()) || manual.mayCause(news.alert(), call.alert())));
         return called
                         || manual.deliveries.mayStandIn(news)
@@ -177,6 +177,8 @@ final class NobodyElseIsNotified implements Invariant {
     /** From when steps may count: the first alert of a problem that returns, or a consequence that has brought the same row to one of its causes. */
     private static IntStream beginnings(Manual manual, History called, History concerned, Route route) {
         Collection<History> all = manual.transcript.alerts.values();
+        int inForce = Math.max(
+                called.firedAt, route.hours() == null ? 0 : route.hours().from());
         Stream<History> ofTheTeam = all.stream()
                 .filter(cause -> concerned != called
                         && manual.mayCause(cause, concerned)
@@ -184,7 +186,7 @@ final class NobodyElseIsNotified implements Invariant {
                 .flatMap(cause ->
                         all.stream().filter(other -> manual.mayCause(cause, other) && other.endedAt >= cause.firedAt))
                 .filter(other ->
-                        manual.standing(other, called.firedAt).possibleRoutes().contains(route));
+                        manual.standing(other, inForce).possibleRoutes().contains(route));
         return Stream.concat(Stream.of(concerned, called), ofTheTeam)
                 .mapToInt(one -> manual.episodes.first(one).firedAt);
     }
@@ -258,7 +260,8 @@ final class NobodyElseIsNotified implements Invariant {
         if (call.change() != ChangeKind.ESCALATED) {
             return (call.change() == ChangeKind.FIRED || call.change() == ChangeKind.ROUTED)
                     && !wasAnsweredForOthers(manual, previous, call)
-                    && !(isForACriticalAlert(reasons, call)
+                    && !(hasWaitedForQuietHours(manual, previous)
+                            && isForACriticalAlert(reasons, call)
                             && !isForACriticalAlert(reasons(manual, previous), previous));
         }
         int before = previous.decidedAt();
@@ -285,7 +288,14 @@ final class NobodyElseIsNotified implements Invariant {
                 && (one.step.every() == 0 || call.decidedAt() - previous.decidedAt() < one.step.every());
     }
 
-    /** A team that has heard of a cause only for a warning is notified again for its first critical consequence. */
+    /** A person whose message about a cause has waited, as their team had only warnings, is paged again for its first critical consequence. */
+    private static boolean hasWaitedForQuietHours(Manual manual, Message message) {
+        return manual.night.all(Event.QuietHours.class).stream()
+                .filter(hours -> hours.person().equals(Installation.person(message.receiver())))
+                .anyMatch(hours -> message.decidedAt() < hours.span().until()
+                        && hours.span().until() <= message.at());
+    }
+
     private static boolean isForACriticalAlert(List<Reason> reasons, Message call) {
         return reasons.stream().anyMatch(reason -> reason.concerned().isCritical(call.decidedAt()));
     }

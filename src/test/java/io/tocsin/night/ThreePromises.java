@@ -108,10 +108,12 @@ final class ThreePromises implements Invariant {
                     || responses.mayBeSilencedWithServers(alert, at)) {
                 return null;
             }
-            // an incident does not stay open for a listed alert that somebody has acknowledged itself,
+            // an incident does not stay open for a listed alert that somebody has acknowledged, itself or by a cause,
             // and hours or an edit do not bring such an alert to a further name
             boolean isTaken = (Installation.isPager(name) || isNewSinceItsAcknowledgement(name, alert, at))
                     && (alerts.stream().anyMatch(one -> one.at(at).acknowledged())
+                            || manual.causes(alert, at).stream()
+                                    .anyMatch(one -> one.at(at).acknowledged())
                             || hasIncidentOfACause(inbox, alert, at))
                     && responses.mayCover(alert, at)
                     && inbox.stream().noneMatch(one -> alerts.contains(one.alert()));
