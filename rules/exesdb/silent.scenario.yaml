@@ -70,6 +70,6 @@ cases:
       - alert_type: exesdb_no_store
         node: es1
         severity: warning
-        message: 'the forwarder finds no store to watch, so name yours with its option stores: [:my_store]'
+        message: 'the forwarder finds no store to watch: name yours with its option stores: [:my_store]'
   - at: 5m
     expect: {alerts: [{alert_type: exesdb_no_store, state: resolved}]}

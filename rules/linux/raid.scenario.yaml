@@ -39,7 +39,7 @@ cases:
     node_md_disks{node=n1, device=md9, state=active}: 4x2 3x3 4x3
     node_md_blocks{node=n1, device=md9}: 530048x10
   timeline:
-  - {at: 6m, expect: {alerts: [{alert_type: linux_raid_degraded, state: firing, severity: warning, message: "md9 has lost a disk, and has 3 left"}]}}
+  - {at: 6m, expect: {alerts: [{alert_type: linux_raid_degraded, state: firing, severity: warning, message: "md9 has lost a disk, and has 3 of its disks left"}]}}
   - {at: 10m, expect: {alerts: [{alert_type: linux_raid_degraded, state: resolved}]}}
 - name: other arrays page although they have lacked disks from the first reading
   series:
