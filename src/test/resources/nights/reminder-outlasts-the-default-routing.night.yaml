@@ -1,4 +1,4 @@
-# The default escalation has notified a person, and the hours of a row then begin. That person is still reminded.
+# The default escalation has notified a person, the alert rises, and the hours of a row then begin. That person is reminded no more.
 seed: 813320
 installation:
   teams: [db, shop]

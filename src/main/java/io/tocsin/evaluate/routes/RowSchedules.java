@@ -46,11 +46,18 @@ public final class RowSchedules {
      * The schedule for the rows that apply now; the same object if they are those that it has and no delay ends.
      *
      * @param before has an origin
+     * @param escalatedTo the names that steps have notified, also before a rise has started the schedule again
      * @param alert what the rows were applied to
      * @param normal whether its problem is gone at present, so that no delay ends
      */
-    public Schedule follow(Schedule before, Alert alert, List<RowTarget> targets, boolean normal, Instant now) {
-        Schedule after = withRows(before, alert, targets, normal, now);
+    public Schedule follow(
+            Schedule before,
+            Set<String> escalatedTo,
+            Alert alert,
+            List<RowTarget> targets,
+            boolean normal,
+            Instant now) {
+        Schedule after = withRows(before, escalatedTo, alert, targets, normal, now);
         return normal ? after : after.afterDelays(now);
     }
 
@@ -77,7 +84,13 @@ public final class RowSchedules {
         return rows.equals(schedule.rows()) ? schedule : schedule.withRows(rows).withEscalated(escalated);
     }
 
-    private Schedule withRows(Schedule before, Alert alert, List<RowTarget> targets, boolean normal, Instant now) {
+    private Schedule withRows(
+            Schedule before,
+            Set<String> escalatedTo,
+            Alert alert,
+            List<RowTarget> targets,
+            boolean normal,
+            Instant now) {
         Map<String, RowTarget> byKey = new LinkedHashMap<>();
         targets.forEach(target -> byKey.putIfAbsent(target.key(), target));
         if (before.rows().size() == byKey.size()
@@ -92,6 +105,7 @@ public final class RowSchedules {
         if (rows.stream().noneMatch(before.rows()::contains) && RowRouting.escalate(targets)) {
             // the shipped rules may have escalated so far, for the rows that are gone or without any
             gone.addAll(before.escalated().keySet());
+            gone.addAll(escalatedTo);
         }
         Map<String, Instant> left = new HashMap<>(before.left());
         gone.forEach(name -> left.putIfAbsent(name, now));

@@ -148,7 +148,7 @@ public final class EscalationPlanner {
                     ? schedule.withOrigin(route.levelSince)
                     : RowSchedules.ofEarlierRelease(route.alert, route.escalatedTo, route.rows);
         }
-        return rowSchedules().follow(schedule, route.alert, route.rows, route.normal, now);
+        return rowSchedules().follow(schedule, route.escalatedTo, route.alert, route.rows, route.normal, now);
     }
 
     /** The same for an alert's own route. A row that an affected team had until now does not repeat what it has sent there. */
@@ -174,6 +174,7 @@ public final class EscalationPlanner {
                 : rowSchedules()
                         .follow(
                                 own.schedule.withOrigin(after.origin()).withEscalated(escalated),
+                                own.escalatedTo,
                                 own.alert,
                                 own.rows,
                                 own.normal,
