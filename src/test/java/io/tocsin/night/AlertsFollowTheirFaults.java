@@ -38,6 +38,17 @@ final class AlertsFollowTheirFaults implements Invariant {
                         new Span(outage.endedAt, outage.endedAt)));
     }
 
+    /** An outage that flaps stays open after its servers have left it. Their losses page without it, and outlast its end. */
+    private static boolean hasLeft(Manual manual, String node, History outage) {
+        int at = outage.endedAt;
+        return outage.flaps(at - 1)
+                && manual.transcript.alerts.values().stream()
+                        .filter(loss -> loss.type().equals("node_failure") && node.equals(loss.node()))
+                        .anyMatch(loss -> loss.isOpen(at - 1)
+                                && loss.isOpen(at)
+                                && manual.transcript.speaker(loss, at - 1) != outage);
+    }
+
     /** After a restart, no check is fresh until the next scrape. */
     private static boolean isFoundDown(Manual manual, History outage) {
         int at = outage.endedAt;
@@ -45,7 +56,7 @@ final class AlertsFollowTheirFaults implements Invariant {
                         .noneMatch(restart -> new Span(at - Scrapes.INTERVAL, at + 1)
                                 .contains(restart.span().from()))
                 && outage.at(at - 1).namedNodes().stream()
-                                .filter(node -> manual.night.isDead(node, at))
+                                .filter(node -> manual.night.isDead(node, at) && !hasLeft(manual, node, outage))
                                 .count()
                         >= Manual.FEWEST_OF_AN_OUTAGE;
     }

@@ -176,6 +176,19 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void flappingOutageMayBeResolvedOnlyWhileTheLossesOfItsServersGoOn() {
+        assertFinds(
+                KeptNights.read("outage-is-resolved-after-its-servers-have-left"),
+                "an outage is resolved against its readings",
+                played -> {
+                    int at = played.resolvedByHand.iterator().next().endedAt;
+                    played.alerts.values().stream()
+                            .filter(one -> one.isOpen(at))
+                            .forEach(one -> one.endedAt = at);
+                });
+    }
+
+    @Test
     void warningDoesNotStandForARiseOutsideTheHours() {
         assertFinds(KeptNights.read("rise-outside-the-hours"), UNTOLD, without(Message::isCritical));
     }

@@ -128,7 +128,8 @@ final class FlappingCausesHideNothing implements Invariant {
     /** The first message about a consequence must not come while its cause is bad, nor for one of Prometheus in the next minute. */
     private static Optional<Violation> tooEarly(Manual manual, History alert) {
         return manual.transcript.messages.stream()
-                .filter(call -> call.alert() == alert && call.calls())
+                .filter(call ->
+                        call.alert() == alert && (call.calls() || call.sent().isQuiet()))
                 .findFirst()
                 // with a row that says nobody, the first message is a step of an alert that was let through minutes ago
                 .filter(call -> call.change() != ChangeKind.ESCALATED || NobodyElseIsNotified.isRelease(call))

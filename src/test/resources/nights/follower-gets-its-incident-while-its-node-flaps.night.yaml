@@ -1,0 +1,110 @@
+# A follower was announced quietly between two losses of its node, and gets its own incident during the next one.
+seed: 900812
+installation:
+  teams: [db, shop]
+  nodes:
+  - {name: n3, team: db, env: test, place: sw2}
+  - {name: n17, team: shop, env: prod, place: sw10}
+  - {name: n13, team: db, env: prod, place: sw2}
+  - {name: n28, team: db, env: prod, place: sw1}
+  - {name: n25, team: db, env: prod, place: sw7}
+  - {name: n6, team: shop, env: prod, place: sw6}
+  - {name: n9, team: shop, env: prod, place: sw2}
+  - {name: n24, team: shop, env: test, place: sw10}
+  - {name: n4, team: db, env: prod, place: sw11}
+  - {name: n19, team: shop, env: prod, place: sw11}
+  - {name: n32, team: shop, env: prod, place: sw5}
+  - {name: n11, team: shop, env: prod, place: sw7}
+  - {name: n7, team: shop, env: prod, place: sw9}
+  - {name: n1, team: shop, env: prod, place: sw2}
+  - {name: n8, team: db, env: prod, place: sw4}
+  - {name: n23, team: db, env: prod, place: sw4}
+  - {name: n15, team: shop, env: prod, place: sw6}
+  - {name: n27, team: db, env: prod, place: sw7}
+  - {name: n5, team: shop, env: prod, place: sw6}
+  - {name: n2, team: db, env: prod, place: sw7}
+  - {name: n18, team: db, env: prod, place: sw2}
+  - {name: n20, team: db, env: prod, place: sw5}
+  - {name: n22, team: shop, env: prod, place: sw8}
+  - {name: n30, team: db, env: prod, place: sw2}
+  - {name: n26, team: db, env: prod, place: sw3}
+  - {name: n16, team: shop, env: prod, place: sw10}
+  - {name: n14, team: shop, env: prod, place: sw1}
+  - {name: n12, team: db, env: prod, place: sw8}
+  - {name: n21, team: shop, env: prod, place: sw5}
+  - {name: n29, team: db, env: prod, place: sw11}
+  - {name: n10, team: db, env: prod, place: sw11}
+  - {name: n31, team: shop, env: prod, place: sw6}
+  - {name: site1, team: db, env: prod, place: nowhere}
+  quorum: []
+  rows:
+  - {labels: [{label: env, values: [test]}], receivers: [], steps: [], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [db]}], receivers: [db-chat, db-oncall], steps: [], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [shop]}], receivers: [shop-chat, shop-oncall], steps: [{to: [shop-oncall], after: 600}, {to: [shop-lead], after: 1440, every: 900}], groupWait: 30, groupBy: "", unless: []}
+  windows: []
+  handover: 3780
+events:
+- DependsOn: {span: 03:00:00, node: n3, upstream: [n3]}
+- DependsOn: {span: 03:00:00, node: n17, upstream: [n17]}
+- DependsOn: {span: 03:00:00, node: n13, upstream: [n28]}
+- ContactMethod: {span: 03:00:00, receiver: db-a-phone, every: 480}
+- ContactMethod: {span: 03:00:00, receiver: db-a-call, after: 360}
+- ContactMethod: {span: 03:00:00, receiver: db-a-ownpager, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: db-b-phone, every: 360}
+- ContactMethod: {span: 03:00:00, receiver: db-b-call, after: 240, every: 600, onlyCritical: true}
+- QuietHours: {span: 03:00:00-03:58:00, person: db-b}
+- ContactMethod: {span: 03:00:00, receiver: db-lead-phone}
+- QuietHours: {span: 03:00:00-03:38:00, person: db-lead}
+- ContactMethod: {span: 03:00:00, receiver: shop-a-phone, every: 540}
+- ContactMethod: {span: 03:00:00, receiver: shop-b-phone, every: 300}
+- ContactMethod: {span: 03:00:00, receiver: shop-b-call, after: 300, every: 720}
+- ContactMethod: {span: 03:00:00, receiver: shop-b-ownpager, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: shop-lead-phone, every: 300}
+- ContactMethod: {span: 03:00:00, receiver: shop-lead-call, every: 720}
+- QuietHours: {span: 03:00:00-03:47:00, person: shop-lead}
+- ContactMethod: {span: 03:00:00, receiver: ops-a-phone, every: 720}
+- ContactMethod: {span: 03:00:00, receiver: ops-a-ownpager}
+- ContactMethod: {span: 03:00:00, receiver: ops-b-phone}
+- ContactMethod: {span: 03:00:00, receiver: ops-b-ownpager, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: manager-phone}
+- DependsOn: {span: 03:00:00, node: site1, upstream: [n3]}
+- LateClock: {span: 03:00:00, millis: 370}
+- Outage: {span: 03:14:00-03:15:42, nodes: [n3, n17, n13, n28, n25, n6]}
+- QuietHours: {span: 03:14:00-03:41:00, person: shop-a}
+- QuietHours: {span: 03:14:00-03:56:00, person: ops-a}
+- QuietHours: {span: 03:15:00-04:23:00, person: db-a}
+- Outage: {span: 03:17:29-03:18:54, nodes: [n3, n17, n13, n28, n25, n6]}
+- Takeover: {span: 03:17:47-03:26:47, rota: oncall, person: shop-a}
+- Outage: {span: 03:19:16-03:20:53, nodes: [site1]}
+- Outage: {span: 03:19:53-03:21:47, nodes: [n3, n17, n13, n28, n25, n6]}
+- Outage: {span: 03:23:24-03:25:19, nodes: [n3, n17, n13, n28, n25, n6]}
+- Outage: {span: 03:26:37-03:27:58, nodes: [n3, n17, n13, n28, n25, n6]}
+- Outage: {span: 03:29:53-03:31:40, nodes: [n3, n17, n13, n28, n25, n6]}
+- LayerFault: {span: 03:31:38-03:43:53, node: n3, layer: DATABASE}
+- LayerFault: {span: 03:31:52-03:46:03, node: n13, layer: PROBE}
+- LayerFault: {span: 03:31:56-03:43:57, node: n13, layer: CACHE}
+- Silence: {span: 03:32:09-03:37:43, matchers: [{label: node, values: [n3]}]}
+- Outage: {span: 03:33:04-03:34:22, nodes: [n3, n17, n13, n28, n25, n6]}
+- LayerFault: {span: 03:33:31-03:43:42, node: n17, layer: DATABASE}
+- LayerFault: {span: 03:33:39-03:43:35, node: n28, layer: PROBE}
+- LayerFault: {span: 03:33:42-03:34:39, node: n28, layer: DISK}
+- Answer: {span: 03:35:47, choice: 18, lasts: 240}
+- Chosen: {span: 03:35:47, receiver: db-a-ownpager, alert: "nodes_down n13 and others"}
+- LayerFault: {span: 03:36:05-03:37:42, node: n28, layer: DISK}
+- Outage: {span: 03:36:14-03:43:14, nodes: [n3, n17, n13, n28, n25, n6]}
+- OutageResponse: {span: 03:37:16, kind: ACKNOWLEDGE_FOR_A_TEAM, choice: 25}
+- Chosen: {span: 03:37:16, receiver: db-a-phone, alert: "nodes_down n13 and others"}
+- Outage: {span: 03:37:32-03:46:32, nodes: [n24, n4]}
+- Firing: {span: 03:37:42-03:43:44, name: QueueStuck, node: n13, labels: {instance: n13:8054, job: service-8054, severity: critical, team: db}}
+- Firing: {span: 03:37:53-03:43:44, name: QueueStuck, node: n25, labels: {instance: n25:8055, job: service-8055, severity: critical, team: db}}
+- Restart: {span: 03:38:44}
+- LayerFault: {span: 03:38:57-03:43:47, node: n13, layer: PROXY}
+- LayerFault: {span: 03:39:21-03:40:40, node: n28, layer: DISK}
+- Firing: {span: 03:40:09-03:47:02, name: QueueStuck, node: n24, labels: {instance: n24:8056, job: service-8056, severity: critical, team: shop}}
+- LayerFault: {span: 03:41:27-03:42:46, node: n28, layer: DISK}
+- LayerFault: {span: 03:41:51-03:43:47, node: n3, layer: DISK}
+- LayerFault: {span: 03:44:10-03:52:00, node: n28, layer: DISK}
+- Outage: {span: 03:44:37-03:50:37, nodes: [n23, n15, n27, n5, n2, n18]}
+- Outage: {span: 03:44:42-03:49:42, nodes: [n3, n17]}
+- Firing: {span: 03:45:26-03:51:07, name: QueueStuck, node: n18, labels: {instance: n18:8058, job: service-8058, severity: warning, team: shop}}
+- Firing: {span: 03:47:05-03:51:07, name: QueueStuck, node: n27, labels: {instance: n27:8057, job: service-8057, severity: warning, team: shop}}
