@@ -284,3 +284,54 @@ cases:
       alerts:
       - {alert_type: redis_frozen, not_told: null}
       - {alert_type: haproxy_backend_down, not_told: grouped}
+- name: the errors of a proxy do not ring for a site that somebody has taken, until they outlast it
+  oncall:
+    people: {ann: {phone: "+15555550100", ways: [sms, call]}}
+    rotas: {oncall: {people: [ann], every: 7d, handover: "09:00", from: 2026-01-01}}
+  defaults: 4
+  interval: 15s
+  series:
+    haproxy_backend_errors_percent{node=lb, proxy=shop}: 0x11 100x60
+  timeline:
+  - at: 3m10s
+    send:
+    - {type: component_health, node: shop, component: site, status: unhealthy, details: {check: site}, ttl: 1h}
+    - {type: metric, node: shop, name: certificate_days_left, value: 60, labels: {depends_on: lb}, ttl: 1h}
+  - {at: 3m15s, ack: {alert_type: component_unhealthy, by: ann}}
+  - {at: 3m20s, expect: {alerts: [{alert_type: component_unhealthy, state: acknowledged}]}}
+  - {at: 11m, expect: {alerts: [{alert_type: haproxy_http_errors, state: acknowledged}], delivered: []}}
+  - at: 11m
+    send: {type: component_health, node: shop, component: site, status: healthy, details: {check: site}, ttl: 1h}
+  - {at: 14m, expect: {alerts: [{alert_type: component_unhealthy, state: resolved}]}}
+  - {at: 15m, expect: {alerts: [{alert_type: haproxy_http_errors, state: firing}]}}
+- name: nginx rings although its site follows a dead cache already
+  timeline:
+  - at: 0s
+    send:
+    - {type: metric, node: db, name: redis_up, value: 0, ttl: 1h}
+    - {type: metric, node: shop, name: certificate_days_left, value: 60, labels: {depends_on: "web,db"}, ttl: 1h}
+  - at: 20s
+    send: {type: component_health, node: shop, component: site, status: unhealthy, details: {check: site}, ttl: 1h}
+  - at: 45s
+    send: {type: metric, node: web, name: nginx_up, value: 0, ttl: 1h}
+    expect: {alerts: [{alert_type: component_unhealthy}, {alert_type: redis_down}]}
+  - at: 2m
+    expect:
+      delivered: [{receiver: log}, {receiver: slack, alert_type: nginx_down, quiet: false}, {receiver: pagerduty, alert_type: nginx_down}]
+- name: a balancer without servers follows the nginx of its site
+  timeline:
+  - at: 0s
+    send:
+    - {type: metric, node: shop, name: certificate_days_left, value: 60, labels: {depends_on: "lb,web"}, ttl: 1h}
+    - {type: metric, node: web, name: nginx_up, value: 0, ttl: 1h}
+    - {type: metric, node: lb, name: haproxy_backend_up, value: 0, labels: {backend: shop}, ttl: 1h}
+  - at: 2m
+    expect: {delivered: [{receiver: log}, {receiver: slack, alert_type: nginx_down}, {receiver: pagerduty, alert_type: nginx_down}]}
+- name: a dead standby is one message
+  timeline:
+  - at: 0s
+    send: {type: metric, node: db-2, name: pg_up, value: 0, labels: {job: postgres}, ttl: 1h}
+  - {at: 1m, expect: {alerts: [{alert_type: postgresql_down}]}}
+  - at: 1m
+    send: {type: system_alert, node: db-1, alert_type: postgresql_replica_gone, severity: warning, message: gone, labels: {job: postgres}, ttl: 1h}
+  - {at: 3m, expect: {alerts: [{alert_type: postgresql_replica_gone, state: firing}], delivered: []}}

@@ -56,3 +56,18 @@ cases:
   timeline:
   - {at: 10m, expect: {alerts: [{alert_type: redis_down, state: firing}, {alert_type: haproxy_http_errors, state: firing}]}}
   - {at: 13m15s, expect: {alerts: [{alert_type: redis_down, state: resolved}, {alert_type: haproxy_http_errors, state: resolved}]}}
+- name: repaired errors neither escalate nor fall while their window drains
+  interval: 15s
+  series:
+    haproxy_backend_errors_percent{node=n1, proxy=shop}: 0x11 100x35 0x20
+  timeline:
+  - {at: 12m, expect: {alerts: [{alert_type: haproxy_http_errors, state: firing, severity: critical, level: 0}]}}
+  - {at: 13m45s, expect: {alerts: [], notifications: []}}
+  - {at: 15m, expect: {alerts: [{alert_type: haproxy_http_errors, state: resolved, severity: critical, level: 0}]}}
+- name: errors that pause in every third reading page and escalate
+  interval: 15s
+  series:
+    haproxy_backend_errors_percent{node=n1, proxy=shop}: 0x11 100 100 0 100 100 0 100 100 0 100 100 0 100 100 0 100 100 0 100 100 0 100 100 0 100 100 0 100 100 0 100 100 0 100 100 0 100 100 0 100 100 0 100 100 0 100 100 0
+  timeline:
+  - {at: 8m30s, expect: {alerts: [{alert_type: haproxy_http_errors, state: firing, severity: critical, level: 0}]}}
+  - {at: 14m, expect: {delivered: [{receiver: log, change: escalated}, {receiver: slack, change: escalated}]}}

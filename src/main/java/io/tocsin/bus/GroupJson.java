@@ -9,7 +9,9 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The JSON of an alert's part in a group: its link, which is sent with the alert, and its state, which is only stored. */
 final class GroupJson {
@@ -82,6 +84,9 @@ final class GroupJson {
                             "readings",
                             state.repair().readings()));
         }
+        if (!state.awaitedBy().isEmpty()) {
+            json.put("awaited_by", List.copyOf(new TreeSet<>(state.awaitedBy())));
+        }
         tracking.put(STATE, json);
     }
 
@@ -103,7 +108,8 @@ final class GroupJson {
                 f.time("unnamed_since"),
                 f.flag("overdue"),
                 f.duration("wait_after", null),
-                f.get("repair") == null ? null : repair(f.object("repair")));
+                f.get("repair") == null ? null : repair(f.object("repair")),
+                f.get("awaited_by") == null ? Set.of() : Set.copyOf(f.names("awaited_by")));
     }
 
     private static GroupState.Repair repair(Fields f) {

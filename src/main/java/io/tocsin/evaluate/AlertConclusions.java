@@ -384,6 +384,17 @@ public final class AlertConclusions {
         return hasGuessed ? linksOf(alertId, true) : Map.of();
     }
 
+    /** The highest {@link Consequence#stoppedLayer} of the links from an alert to one of its causes; 0 if there is none. */
+    public int stoppedLayer(String alertId, String causeId) {
+        int layer = 0;
+        for (Drawn one = newest.get(alertId); one != null; one = one.older) {
+            if (one.conclusion instanceof Consequence link && link.causeId().equals(causeId)) {
+                layer = Math.max(layer, link.stoppedLayer());
+            }
+        }
+        return layer;
+    }
+
     /** The names of the rules that hold one alert to be a certain cause of another. */
     public List<String> linkRules(String alertId, String causeId) {
         List<String> rules = new ArrayList<>(1);

@@ -6,5 +6,12 @@ package io.tocsin.model;
  *
  * @param alertId the alert that has a cause
  * @param causeId the alert that is its cause
+ * @param stoppedLayer for a likely cause that has stopped by a fault of its own, how near it is to the consequence: from 1 for a disk to 5 for
+ *     a proxy. Two such causes are two faults, unless one explains the other. It is 0 for work that only fails, and if that is unknown
  */
-public record Consequence(String alertId, String causeId) {}
+public record Consequence(String alertId, String causeId, int stoppedLayer) {
+    /** With a cause that may itself be only a sign of the fault. */
+    public Consequence(String alertId, String causeId) {
+        this(alertId, causeId, 0);
+    }
+}

@@ -33,9 +33,7 @@ public final class EffectsText {
 
     /** That an alert has outlasted a repair: {@code shop.example.org still fails}. */
     public static String stillFails(Alert alert) {
-        return isAboutAProbe(alert) && alert.node() != null
-                ? shown(alert.node()) + " still fails"
-                : "This alert still stands";
+        return isAboutAProbe(alert) && alert.node() != null ? shown(alert.node()) + " still fails" : "This still fails";
     }
 
     /** One of the {@link Incident#effects} of a cause. It names its node unless that is the node of the cause, which may be null. */
@@ -80,12 +78,16 @@ public final class EffectsText {
         Set<String> led = new LinkedHashSet<>();
         Set<String> same = new LinkedHashSet<>();
         int repeated = 0;
+        // a site is the end of its chain, unlike a lost machine
+        boolean isSite = isAboutAProbe(cause) && !cause.alertType().startsWith("node_");
         String program = cause.alertType().split("_", 2)[0] + "_";
         for (int i = 0;
                 i < Math.min(incident.effects().size(), incident.consequences().size());
                 i++) {
             String name = incident.consequences().get(i);
-            if (FAILED_PROBES.contains(cause.alertType()) || !name.startsWith(program)) {
+            if (isSite && !FAILED_PROBES.contains(name.split(" ", 2)[0])) {
+                same.add(incident.effects().get(i));
+            } else if (FAILED_PROBES.contains(cause.alertType()) || !name.startsWith(program)) {
                 led.add(incident.effects().get(i));
             } else if (name.startsWith(cause.alertType() + " ")) {
                 repeated++;

@@ -2,6 +2,7 @@ package io.tocsin.model;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -16,6 +17,7 @@ import java.util.function.UnaryOperator;
  * @param waitAfter what the rule of its link says with {@code @wait_after_cause}, as that rule matches no longer when the wait begins; null
  *     if it says nothing
  * @param repair its wait after the end of its cause or leader; null unless it waits
+ * @param awaitedBy the receivers that know it only as "not back yet" from the end of another alert, and are owed its end
  */
 public record GroupState(
         Mentions mentions,
@@ -25,9 +27,28 @@ public record GroupState(
         Instant unnamedSince,
         boolean overdue,
         Duration waitAfter,
-        Repair repair) {
+        Repair repair,
+        Set<String> awaitedBy) {
     /** That of an alert that has never been part of a group. */
     public static final GroupState NONE = new GroupState(Mentions.NONE, null, null, false, null, false, null, null);
+
+    /** Copies the receivers. */
+    public GroupState {
+        awaitedBy = Set.copyOf(awaitedBy);
+    }
+
+    /** For an alert whose end is owed only to its own receivers. */
+    public GroupState(
+            Mentions mentions,
+            OutageResponse response,
+            Cover cover,
+            boolean paused,
+            Instant unnamedSince,
+            boolean overdue,
+            Duration waitAfter,
+            Repair repair) {
+        this(mentions, response, cover, paused, unnamedSince, overdue, waitAfter, repair, Set.of());
+    }
 
     /**
      * The origin of an acknowledgement that was given for another alert.
@@ -51,32 +72,37 @@ public record GroupState(
 
     /** The same with other {@link #mentions}. */
     public GroupState with(Mentions others) {
-        return new GroupState(others, response, cover, paused, unnamedSince, overdue, waitAfter, repair);
+        return new GroupState(others, response, cover, paused, unnamedSince, overdue, waitAfter, repair, awaitedBy);
     }
 
     /** The same under another acknowledgement; either may be null. */
     public GroupState answered(OutageResponse given, Cover by) {
-        return new GroupState(mentions, given, by, paused, unnamedSince, overdue, waitAfter, repair);
+        return new GroupState(mentions, given, by, paused, unnamedSince, overdue, waitAfter, repair, awaitedBy);
     }
 
     /** The same with another {@link #paused}. */
     public GroupState pausing(boolean pauses) {
-        return new GroupState(mentions, response, cover, pauses, unnamedSince, overdue, waitAfter, repair);
+        return new GroupState(mentions, response, cover, pauses, unnamedSince, overdue, waitAfter, repair, awaitedBy);
     }
 
     /** The same with another {@link #unnamedSince}, which may be null, and {@link #overdue}. */
     public GroupState unnamed(Instant since, boolean isOverdue) {
-        return new GroupState(mentions, response, cover, paused, since, isOverdue, waitAfter, repair);
+        return new GroupState(mentions, response, cover, paused, since, isOverdue, waitAfter, repair, awaitedBy);
     }
 
     /** The same with another {@link #waitAfter}, which may be null. */
     public GroupState waitingAfter(Duration other) {
-        return new GroupState(mentions, response, cover, paused, unnamedSince, overdue, other, repair);
+        return new GroupState(mentions, response, cover, paused, unnamedSince, overdue, other, repair, awaitedBy);
+    }
+
+    /** The same with another {@link #awaitedBy}. */
+    public GroupState withAwaitedBy(Set<String> receivers) {
+        return new GroupState(mentions, response, cover, paused, unnamedSince, overdue, waitAfter, repair, receivers);
     }
 
     /** The same with another wait; null for none. */
     public GroupState waiting(Repair other) {
-        return new GroupState(mentions, response, cover, paused, unnamedSince, overdue, waitAfter, other);
+        return new GroupState(mentions, response, cover, paused, unnamedSince, overdue, waitAfter, other, awaitedBy);
     }
 
     /** The same with the instants replaced from which something lasts, as after a jump of the clock. */
@@ -86,6 +112,7 @@ public record GroupState(
                 ? null
                 : new Repair(counted, counted.plus(Duration.between(repair.counted, repair.until)), repair.readings);
         Instant since = unnamedSince == null ? null : move.apply(unnamedSince);
-        return new GroupState(mentions.moved(move), response, cover, paused, since, overdue, waitAfter, same);
+        return new GroupState(
+                mentions.moved(move), response, cover, paused, since, overdue, waitAfter, same, awaitedBy);
     }
 }

@@ -4,7 +4,7 @@ package io.tocsin.model;
 public enum Reason implements Wire {
     /**
      * A problem that receivers know has more alerts than before; nothing else has changed. With {@link ChangeKind#FIRED}, the alert is the
-     * further one, and its message wakes nobody.
+     * further one, and its message wakes nobody. With {@link ChangeKind#RESOLVED}, the receiver knows it only from messages about another alert.
      */
     CONSEQUENCES,
     /** A silence, a cause or flapping has suppressed the alert until now. */

@@ -25,6 +25,7 @@ import io.tocsin.monitor.guard.PageGuard;
 import io.tocsin.monitor.guard.PromiseExceptions;
 import io.tocsin.monitor.likely.AlertGroups;
 import io.tocsin.monitor.likely.GroupAgenda;
+import io.tocsin.monitor.likely.GroupEndings;
 import io.tocsin.monitor.likely.GroupResponses;
 import io.tocsin.monitor.likely.GroupWording;
 import io.tocsin.monitor.likely.Leaders;
@@ -220,6 +221,7 @@ final class MonitorParts {
                 leaders,
                 groupResponses,
                 new RepairWait(evidence),
+                wording,
                 notifications::keepsIncidents);
         guard = new PageGuard(
                 alerts,
@@ -251,7 +253,8 @@ final class MonitorParts {
                 notifications,
                 counters);
         // the suppressor comes last, as it changes alerts in turn, and the others must have seen this change by then
-        List.of(notifications, outages, several, guesses, groupAgenda, wording, guard, releases, suppressor)
+        GroupEndings endings = new GroupEndings(alerts, view, likely, groupAgenda);
+        List.of(notifications, outages, several, guesses, groupAgenda, endings, guard, releases, suppressor)
                 .forEach(alerts::addFollower);
 
         // responses

@@ -268,7 +268,7 @@ class LikelyCausesTest extends SharedRulesFixture {
         assertThat(fixture.alert("site").acknowledged()).isFalse();
         assertThat(fixture.transitions("site"))
                 .extracting(Transition::detail)
-                .contains("db is back on db-1. This alert still stands");
+                .contains("db is back on db-1. This still fails");
     }
 
     @Test

@@ -609,8 +609,9 @@ public final class Lifecycle {
             update.escalatedTo.clear();
             update.restartEscalation();
         }
-        return update.transition(ChangeKind.ROUTED, Reason.RELEASED, signal.cause(), signal.detail())
-                .decision();
+        update.transition(ChangeKind.ROUTED, Reason.RELEASED, signal.cause(), signal.detail());
+        // without a repair, the reason is only about who pages for whom
+        return (signal.anew() ? update : update.stating(Circumstance.mechanics(signal.detail()))).decision();
     }
 
     /** The last word of the messages that a cause has taken over is that it has resolved, so whoever has responded is notified again. */

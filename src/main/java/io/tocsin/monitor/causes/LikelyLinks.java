@@ -5,12 +5,15 @@ import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.EffectsText;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Tracking;
 import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.alert.Deadlines;
+import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.evidence.ProbePasses;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,9 +75,45 @@ public final class LikelyLinks {
                 .map(open)
                 .filter(cause -> cause != null
                         && (passed == null
+                                || echoes(cause, life) && placeInChain(cause) == 0
                                 || !passed.isAfter(chainStoppedAt(cause).plus(OUTLIVES))))
                 .sorted(Comparator.comparing(this::placeInChain).thenComparing(Life::alert, CauseFinder.CAUSE_FIRST))
                 .toList();
+    }
+
+    /**
+     * The {@link #causes} that messages name. If a standby and nginx have both stopped, and neither explains the other, the site is blamed
+     * on nginx alone.
+     */
+    public List<Life> blamed(Life life) {
+        List<Life> all = causes(life);
+        return all.stream()
+                .filter(far -> !hasStopped(far, life)
+                        || all.stream()
+                                .noneMatch(near -> stoppedLayer(near, life) > stoppedLayer(far, life)
+                                        && !near.tracking().isNormal()
+                                        && !isLessSevere(near, far.alert())
+                                        && !explains(far, near)))
+                .toList();
+    }
+
+    /**
+     * Whether a likely cause only says that the requests of a probed site fail. That is the same fault seen from inside, and its window
+     * outlasts a short recovery of the site.
+     */
+    public static boolean echoes(Life cause, Life consequence) {
+        return EffectsText.isAboutAProbe(consequence.alert())
+                && cause.alert().alertType().endsWith("_http_errors");
+    }
+
+    /** Whether a likely cause of an alert has stopped by a fault of its own. */
+    public boolean hasStopped(Life cause, Life consequence) {
+        return stoppedLayer(cause, consequence) > 0;
+    }
+
+    private int stoppedLayer(Life cause, Life consequence) {
+        return session.concluded()
+                .stoppedLayer(consequence.alert().id(), cause.alert().id());
     }
 
     /** The open alerts of which one is a likely cause, in the order of their ids. */
@@ -97,9 +136,17 @@ public final class LikelyLinks {
         return session.concluded().likelyLinks(life.alert().id()).size();
     }
 
-    /** The longest {@code @wait_after_cause} of the likely links of an alert; null if none has one. */
+    /**
+     * The longest {@code @wait_after_cause} of the likely links of an alert; null if none has one. The errors of a proxy are the cause of a
+     * failing site, and their window has to drain all the same, so such an alert also takes the wait of its consequences.
+     */
     public Duration waitAfterCause(Life life) {
-        return session.concluded().likelyLinks(life.alert().id()).values().stream()
+        String id = life.alert().id();
+        Stream<CauseLink> below = AlertEvidence.facts(life).stream().anyMatch(Statistics.class::isInstance)
+                ? session.concluded().likelyConsequences(id).stream()
+                        .map(one -> session.concluded().likelyLinks(one).get(id))
+                : Stream.empty();
+        return Stream.concat(session.concluded().likelyLinks(id).values().stream(), below)
                 .map(CauseLink::waitAfterCause)
                 .filter(Objects::nonNull)
                 .max(Comparator.naturalOrder())
@@ -148,7 +195,7 @@ public final class LikelyLinks {
             return null;
         }
         Life awaited = null;
-        for (Life cause : causes(life)) {
+        for (Life cause : blamed(life)) {
             CauseChain chain = CauseChain.from(cause, open);
             if (chain.members().stream()
                     .map(Life::alert)

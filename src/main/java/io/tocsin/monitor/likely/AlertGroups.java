@@ -1,16 +1,13 @@
 package io.tocsin.monitor.likely;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertState;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Cause;
-import io.tocsin.model.EffectsText;
 import io.tocsin.model.GroupLink;
 import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
 import io.tocsin.model.LastWord;
 import io.tocsin.model.Life;
-import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
 import io.tocsin.model.Tracking;
 import io.tocsin.monitor.alert.Deadlines;
@@ -53,6 +50,7 @@ public final class AlertGroups {
     private final Leaders leaders;
     private final GroupResponses responses;
     private final RepairWait repairs;
+    private final CauseNaming naming;
     private final Predicate<String> keepsIncidents;
 
     /** By the id of an incident whose first alert is over, the follower that has opened it again. After a restart the next one does. */
@@ -70,6 +68,7 @@ public final class AlertGroups {
             Leaders leaders,
             GroupResponses responses,
             RepairWait repairs,
+            GroupWording wording,
             Predicate<String> keepsIncidents) {
         this.alerts = alerts;
         this.agenda = agenda;
@@ -77,6 +76,7 @@ public final class AlertGroups {
         this.leaders = leaders;
         this.responses = responses;
         this.repairs = repairs;
+        this.naming = new CauseNaming(alerts, agenda, links, wording);
         this.keepsIncidents = keepsIncidents;
     }
 
@@ -120,14 +120,15 @@ public final class AlertGroups {
             responses.cover(alerts.life(id), now);
         }
         goOn(alerts.life(id), trigger, now);
-        nameCause(alerts.life(id), trigger, now);
+        naming.nameCause(alerts.life(id), trigger, now);
+        Instant tellsAt = naming.tellPendingCause(alerts.life(id), trigger, now);
         tellIfLeftOut(alerts.life(id), trigger, now);
         pageIfUnnamed(alerts.life(id), trigger, now);
         state = alerts.life(id).tracking().group();
         Instant next = Deadlines.earliest(
                 state.repair() == null ? null : later(state.repair().until(), now),
                 state.unnamedSince() == null ? null : later(state.unnamedSince().plus(UNNAMED_FOR), now));
-        agenda.reviewAt(life.alert().key(), next);
+        agenda.reviewAt(life.alert().key(), Deadlines.earliest(next, tellsAt));
     }
 
     private static Instant later(Instant at, Instant now) {
@@ -331,34 +332,6 @@ public final class AlertGroups {
         Life apart = mayLeave ? withOwnIncident(life) : life.with(life.link().sharingIncident(false));
         String why = "no incident or call has named it for " + Text.duration(UNNAMED_FOR);
         alerts.command(apart.with(state.unnamed(null, true)), new Signal.Reroute(why, trigger), now);
-    }
-
-    /** Notes the likely cause of an alert for its messages, whether the two are in one group or not. */
-    private void nameCause(Life life, Cause trigger, Instant now) {
-        Life cause = links.causes(life).stream()
-                .filter(one -> one.alert().state() != AlertState.PENDING
-                        && (!one.tracking().isNormal()
-                                || one.alert().id().equals(life.link().causeId()))
-                        && (!links.explains(life, one)
-                                || one.alert().id().equals(life.link().leaderId())))
-                .min(Comparator.comparing(links::placeInChain)
-                        .thenComparing(one -> Suppression.isConsequence(one.alert()))
-                        .thenComparing(
-                                one -> !one.alert().id().equals(life.link().causeId())))
-                .orElse(null);
-        String causeId = cause == null ? null : cause.alert().id();
-        // the message after a repair names the cause that is over
-        if (Objects.equals(causeId, life.link().causeId())
-                || life.tracking().group().repair() != null) {
-            return;
-        }
-        if (cause == null) {
-            store(life.with(life.link().withCause(null, null)));
-        } else {
-            Life named = life.with(life.link().withCause(causeId, EffectsText.of(cause.alert(), life.alert())));
-            alerts.commandQuietly(
-                    named, new Signal.Reroute("probably because of " + Incident.name(cause.alert()), trigger), now);
-        }
     }
 
     private void store(Life life) {

@@ -36,6 +36,7 @@ public final class GroupAgenda implements AlertFollower {
     private final Set<String> fresh = new LinkedHashSet<>();
     private final Set<String> answered = new HashSet<>();
     private final Set<String> leftOut = new HashSet<>();
+    private final Set<String> withNewCause = new HashSet<>();
     private final Set<String> changed = new HashSet<>();
     private final Deadlines deadlines = new Deadlines();
 
@@ -164,6 +165,21 @@ public final class GroupAgenda implements AlertFollower {
                 .toList();
     }
 
+    /** The open alerts that have the same leader as one, or their acknowledgement from the same alert. */
+    Stream<Life> siblings(Life life) {
+        return above(life).stream().distinct().flatMap(id -> dependents(id).stream());
+    }
+
+    /** Notes that the receivers of an alert are to hear of its pending cause in the step that is being built; returns whether that is new. */
+    boolean tellCause(String alertId) {
+        return withNewCause.add(alertId);
+    }
+
+    /** Whether the receivers of an alert are to hear of its pending cause in the step that is being built. */
+    public boolean tellsCause(Life life) {
+        return withNewCause.contains(life.alert().id());
+    }
+
     /** Whether an alert has fired, risen or been released in the step that is being built, so that nobody was paged for that yet. */
     public boolean isFresh(Life life) {
         return fresh.contains(life.alert().id());
@@ -208,6 +224,7 @@ public final class GroupAgenda implements AlertFollower {
         fresh.clear();
         answered.clear();
         leftOut.clear();
+        withNewCause.clear();
     }
 
     /** Has an alert looked at again at an instant; null for never. */

@@ -122,9 +122,13 @@ public final class GroupResponses {
         return true;
     }
 
-    /** Only a cause of the answered alert, and what the guard has released with it, keep its acknowledgement when their fault is repaired. */
+    /**
+     * Only a cause of the answered alert, and what the guard has released with it, keep its acknowledgement when their fault is repaired. A
+     * cause that fires after the acknowledgement does not, as it was shown only as a suspicion.
+     */
     private GroupState.Cover coverOf(Life life, Life answered, boolean isItsCause) {
-        if (links.explains(life, answered) || !isItsCause && life.link().released()) {
+        if (links.explains(life, answered) && !agenda.isFresh(life)
+                || !isItsCause && life.link().released()) {
             return new GroupState.Cover(answered.alert().id(), false);
         }
         Life repaired = isItsCause

@@ -2,36 +2,28 @@ package io.tocsin.monitor.likely;
 
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertNames;
 import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.EffectsText;
-import io.tocsin.model.GroupLink;
-import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Rules;
-import io.tocsin.model.Severity;
 import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.causes.LikelyLinks;
-import io.tocsin.monitor.coverage.SeveralNodes;
-import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Says which other alerts of its fault the messages about an alert name, also the last one. */
-public final class GroupWording implements AlertFollower {
+/** Says which other alerts of its fault the messages about an alert name. */
+public final class GroupWording {
     private static final String DOWN = " is down";
 
     private final AlertRegistry alerts;
@@ -48,7 +40,7 @@ public final class GroupWording implements AlertFollower {
     }
 
     /**
-     * The alerts that fail with one, in the order of their chain: its likely consequences, and those that follow it. Its own likely cause
+     * The alerts that fail with one, in the order of their chain: its likely consequences and pending causes, and those that follow it. Its own likely cause
      * has a line of its own. A consequence counts while it is pending, as Redis may fire a few seconds before its site.
      */
     public List<Alert> effects(Life life) {
@@ -65,11 +57,18 @@ public final class GroupWording implements AlertFollower {
         while (!next.isEmpty()) {
             Life cause = next.poll();
             for (Life one : links.consequences(cause)) {
-                if (isEffect(one, life.alert()) && seen.add(one.alert().id())) {
+                if (isEffect(one, life.alert())
+                        && isBlamed(cause, one)
+                        && seen.add(one.alert().id())) {
                     effects.add(one);
                     next.add(one);
                 }
             }
+            links.causes(cause).stream()
+                    .filter(one -> isQuietEcho(one, cause)
+                            && isEffect(one, life.alert())
+                            && seen.add(one.alert().id()))
+                    .forEach(effects::add);
             session.concluded().consequences(cause.alert().id()).stream()
                     .map(alerts::life)
                     .filter(one -> one != null
@@ -77,6 +76,7 @@ public final class GroupWording implements AlertFollower {
                             && seen.add(one.alert().id()))
                     .forEach(next::add);
         }
+        pendingCauses(life).filter(one -> seen.add(one.alert().id())).forEach(effects::add);
         followers.stream()
                 .filter(one -> id.equals(one.link().leaderId())
                         && !one.tracking().isNormal()
@@ -84,6 +84,25 @@ public final class GroupWording implements AlertFollower {
                 .forEach(effects::add);
         effects.sort(Comparator.comparing(links::placeInChain).thenComparing(Life.OLDEST_FIRST));
         return effects.stream().map(Life::alert).toList();
+    }
+
+    /** That requests fail does not say why a site is down. Unless they have a page of their own, they are only named beside it. */
+    static boolean isQuietEcho(Life cause, Life site) {
+        return LikelyLinks.echoes(cause, site)
+                && (cause.alert().state() == AlertState.PENDING || cause.link().follows());
+    }
+
+    private boolean isBlamed(Life cause, Life consequence) {
+        return links.blamed(consequence).stream()
+                .anyMatch(one -> one.alert().id().equals(cause.alert().id()));
+    }
+
+    /** The likely causes that messages about an alert name although they have not fired. */
+    Stream<Life> pendingCauses(Life life) {
+        return links.blamed(life).stream()
+                .filter(one -> one.alert().state() == AlertState.PENDING
+                        && isEffect(one, life.alert())
+                        && !links.explains(life, one));
     }
 
     private boolean isEffect(Life one, Alert cause) {
@@ -98,79 +117,19 @@ public final class GroupWording implements AlertFollower {
                 && (one.phase().mayNotify() || alert.suppression().likely());
     }
 
-    /** The alerts that a message about one names or counts beside itself. */
+    /**
+     * The alerts that a message about one names or counts beside itself. One that is pending has no severity for its reader yet, and so is
+     * shown with that of the message.
+     */
     public List<ShownAlert> named(Life life) {
         return Stream.concat(
                         effects(life).stream(),
                         Stream.ofNullable(alerts.life(life.link().causeId())).map(Life::alert))
-                .map(ShownAlert::of)
+                .map(one -> one.state() == AlertState.PENDING
+                        ? new ShownAlert(
+                                one.alertType(), one.subject(), life.alert().severity())
+                        : ShownAlert.of(one))
                 .toList();
-    }
-
-    /** Has the resolution of an alert name the critical alerts of its fault that still fail, so that it does not read as the end of all. */
-    @Override
-    public Life ending(Life life, Instant now) {
-        if (life.alert().firedAt() == null
-                || !session.concluded().hasGuessed()
-                        && life.link().equals(GroupLink.NONE)
-                        && life.tracking().group().mentions().named().isEmpty()) {
-            return life;
-        }
-        Stream<Life> above = Stream.of(life.link().causeId(), life.link().leaderId())
-                .map(alerts::life)
-                .filter(Objects::nonNull);
-        Stream<Life> below = Stream.concat(
-                session.concluded().likelyConsequences(life.alert().id()).stream()
-                        .sorted()
-                        .map(alerts::life)
-                        .filter(one -> one != null && one.link().causeId() != null),
-                agenda.dependents(life.alert().id()).stream());
-        // their links may have ended before the alert, but whoever has read its messages does not know that
-        Stream<Life> named = life.tracking().group().mentions().named().keySet().stream()
-                .map(one -> alerts.life(new AlertKey(life.alert().cluster(), one.type(), one.subject())))
-                .filter(one -> one != null && one.alert().state() != AlertState.PENDING)
-                .sorted(Life.OLDEST_FIRST);
-        List<Life> failing = Stream.of(above, below, named)
-                .flatMap(some -> some)
-                .filter(one -> one.alert().severity() == Severity.CRITICAL
-                        && (one.phase().mayNotify()
-                                || staysQuietAfterItsSilence(one.alert())
-                                || failsByItself(one.alert(), life.alert()))
-                        && !one.tracking().isNormal())
-                .distinct()
-                .sorted(Comparator.comparing(links::placeInChain).reversed())
-                .toList();
-        if (failing.isEmpty()) {
-            return life;
-        }
-        boolean waits = agenda.dependents(life.alert().id()).stream()
-                .anyMatch(one -> pagesAfter(one, life) && failing.contains(one));
-        // the servers that an outage has named already say more than the sites on them
-        String text = Objects.requireNonNullElseGet(
-                life.link().afterword(),
-                () -> EffectsText.notBack(failing.stream().map(Life::alert).toList(), life.alert()));
-        return life.with(life.link().endingWith(waits ? text + ". You are notified again if that lasts" : text));
-    }
-
-    private static boolean staysQuietAfterItsSilence(Alert held) {
-        return held.acknowledged() && !held.suppression().isByAlert();
-    }
-
-    /** What failed before its servers were lost, and does so after their return, pages again, but hours may send that to other people. */
-    private static boolean failsByItself(Alert held, Alert ended) {
-        return SeveralNodes.isAboutSeveral(ended)
-                && Suppression.isConsequence(held)
-                && held.since().isBefore(ended.since())
-                && held.node() != null
-                && !SeveralNodes.isLoss(held)
-                && !held.stale()
-                && !Rules.wasSent(held);
-    }
-
-    private static boolean pagesAfter(Life dependent, Life ended) {
-        return !dependent.alert().acknowledged()
-                || new GroupState.Cover(ended.alert().id(), true)
-                        .equals(dependent.tracking().group().cover());
     }
 
     /**
@@ -186,9 +145,9 @@ public final class GroupWording implements AlertFollower {
                         && cause.phase() == AlertPhase.ACTIVE
                         && !cause.link().follows()
                         && cause.alert().severity() == life.alert().severity()) {
-            over = "The alert that has paged for this one no longer does";
+            over = "Only a part of the fault is repaired";
         } else {
-            over = said.contains(DOWN) ? said.replace(DOWN, " is back") : "Its likely cause is over (" + said + ")";
+            over = said.contains(DOWN) ? said.replace(DOWN, " is back") : "A related fault is over (" + said + ")";
         }
         return over + ". " + EffectsText.stillFails(life.alert());
     }

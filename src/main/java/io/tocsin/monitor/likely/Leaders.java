@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>is silenced, inhibited, less severe, or flaps;
  *   <li>lacks one of its receivers or steps, or has it later;
+ *   <li>only shares a consequence with it, while it has stopped by a fault of its own;
  *   <li>was announced more than five minutes before it began;
  *   <li>is acknowledged by somebody who was not shown it, or whose route lacks some of its own.
  * </ul>
@@ -127,7 +128,7 @@ public final class Leaders {
                         .filter(other -> other.link().released()
                                 && other.alert().id().compareTo(life.alert().id()) < 0)
                 : Stream.of(true, false)
-                        .flatMap(causes -> causes ? links.causes(life).stream() : announcedConsequences(life));
+                        .flatMap(causes -> causes ? links.blamed(life).stream() : announcedConsequences(life));
         return paths(life, linked);
     }
 
@@ -141,7 +142,10 @@ public final class Leaders {
 
     private Stream<Life> announcedConsequences(Life cause) {
         return links.consequences(cause).stream()
-                .filter(one -> !agenda.isFresh(one) && routes.notifiesSomebody(one) && routes.includes(cause, one));
+                .filter(one -> !agenda.isFresh(one)
+                        && routes.notifiesSomebody(one)
+                        && (routes.includes(cause, one)
+                                || LikelyLinks.echoes(cause, one) && routes.includes(one, cause)));
     }
 
     /** An alert, its certain causes, and the leader of the last of them. Empty if that one waits after a repair, and so has none. */
@@ -170,9 +174,18 @@ public final class Leaders {
                                 || one.tracking().history().flaps()
                                 || wasOverBefore(one, life.alert())
                                 || certain.isHiddenForEverybody(one.alert()))
-                && (isLateCause || routes.includes(path.get(0), life) && routes.includes(leader, life))
+                && (isLateCause
+                        ? !isSecondFault(life, path)
+                        : routes.includes(path.get(0), life) && routes.includes(leader, life))
                 && (path.stream().noneMatch(Leaders::isAnswered)
                         || pauses(leader, life) && path.stream().anyMatch(one -> responses.covers(one, life)));
+    }
+
+    /** A site follows a dead standby, and then nginx stops. That nginx explains the site does not make it a part of the standby's fault. */
+    private boolean isSecondFault(Life cause, List<Life> path) {
+        return links.hasStopped(cause, path.get(0))
+                && path.stream().anyMatch(one -> one.link().follows())
+                && !links.explains(cause, last(path));
     }
 
     /** Yesterday's page about a disk at 96 % would not wake anybody for today's outage. */

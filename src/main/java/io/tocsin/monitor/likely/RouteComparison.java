@@ -55,6 +55,16 @@ public final class RouteComparison {
         List<Call> calls = calls(wider);
         // what it has escalated to is no longer among the next steps of the rules
         add(calls, wider, wider.tracking().escalatedTo(), true, Duration.ZERO, Duration.ZERO);
+        if (wider.alert().acknowledged()
+                && wider.alert().severity().compareTo(other.alert().severity()) >= 0
+                && session.concluded().keepsShippedEscalation(wider.alert().id())) {
+            // the rules name no next step for it, but it had the same default escalation as the other has
+            session.concluded().escalationRules(other.alert().id()).forEach((step, rule) -> {
+                if (session.concluded().isFallback(rule)) {
+                    add(calls, wider, step.to(), true, step.after(), Duration.ZERO);
+                }
+            });
+        }
         return groupWait(wider).compareTo(groupWait(other)) <= 0
                 && calls(other).stream().allMatch(call -> calls.stream().anyMatch(one -> one.includes(call)));
     }

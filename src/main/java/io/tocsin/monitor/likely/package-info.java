@@ -7,7 +7,8 @@
  *   <li>{@link Leaders} decides which alert may page in place of another, and {@link RouteComparison} whether it reaches the same people.
  *   <li>{@link GroupResponses} applies an acknowledgement to the alerts that its author was shown.
  *   <li>{@link RepairWait} decides when an alert pages that outlasts its cause.
- *   <li>{@link GroupWording} says which other alerts a message names.
+ *   <li>{@link GroupWording} says which other alerts a message names, and {@link CauseNaming} which of them as the cause.
+ *   <li>{@link GroupEndings} has a resolution say what still fails, and the last one reach all who have read that.
  *   <li>{@link StoredGuesses} turns what 0.2.0 has stored into groups.
  * </ul>
  */

@@ -1,6 +1,7 @@
 package io.tocsin.monitor.notifications;
 
 import io.tocsin.evaluate.SessionView;
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.GroupLink;
 import io.tocsin.model.GroupState;
@@ -17,6 +18,7 @@ import io.tocsin.monitor.likely.GroupWording;
 import io.tocsin.monitor.plan.Addressing;
 import io.tocsin.monitor.plan.AlertChange;
 import io.tocsin.monitor.plan.FollowerNotices;
+import io.tocsin.monitor.plan.GroupNews;
 import io.tocsin.monitor.plan.IncidentTable;
 import io.tocsin.monitor.plan.MessageGroups;
 import io.tocsin.monitor.plan.Notices;
@@ -121,6 +123,10 @@ final class NotificationPipeline {
             new StandIns(notices).plan();
         }
 
+        if (groups.tellsCause(alert.life) && alert.life.phase() == AlertPhase.ACTIVE) {
+            GroupNews.tellCause(notices);
+        }
+        GroupNews.tellAwaitedEnd(notices);
         UnaryOperator<Life> inGroup = asFollower(notices, alert.life, !transitions.isEmpty(), now);
 
         // Timing: personal delays, quiet hours and reminders
@@ -176,7 +182,8 @@ final class NotificationPipeline {
      * @param hasChanged false if only its route has changed, so that its messages name what those of its last revision did
      */
     private Life mentioning(Life life, List<String> receivers, boolean hasChanged, Instant now) {
-        if (receivers.isEmpty() || life.alert().incident() == null && !SeveralNodes.isAboutSeveral(life.alert())) {
+        if (receivers.isEmpty() && !groups.tellsCause(life)
+                || life.alert().incident() == null && !SeveralNodes.isAboutSeveral(life.alert())) {
             return life;
         }
         List<ShownAlert> others = new ArrayList<>(wording.named(life));

@@ -78,7 +78,7 @@ public enum ChangeFilter implements Wire {
         if (!change.told()) {
             return change.wire() + " is not notified";
         }
-        boolean followsUp = change == ChangeKind.RESOLVED && !Reason.heldBack(one.reason())
+        boolean followsUp = change == ChangeKind.RESOLVED && one.reason() == null
                 || change == ChangeKind.ACKNOWLEDGED && !one.routed();
         return followsUp && one.first() ? unknown : null;
     }

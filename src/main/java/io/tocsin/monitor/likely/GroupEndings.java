@@ -1,0 +1,154 @@
+package io.tocsin.monitor.likely;
+
+import io.tocsin.evaluate.SessionView;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertKey;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.EffectsText;
+import io.tocsin.model.GroupLink;
+import io.tocsin.model.GroupState;
+import io.tocsin.model.Life;
+import io.tocsin.model.Rules;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Suppression;
+import io.tocsin.monitor.causes.LikelyLinks;
+import io.tocsin.monitor.coverage.SeveralNodes;
+import io.tocsin.monitor.registry.AlertFollower;
+import io.tocsin.monitor.registry.AlertRegistry;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Makes the last message about a fault a true one. When Redis is back before its site, the resolution of Redis says "Not back yet: shop
+ * fails". Whoever has read that is told when the last of those alerts is back, although it has had no message of its own.
+ */
+public final class GroupEndings implements AlertFollower {
+    private final AlertRegistry alerts;
+    private final SessionView session;
+    private final LikelyLinks links;
+    private final GroupAgenda agenda;
+
+    /** For the alerts of one cluster. */
+    public GroupEndings(AlertRegistry alerts, SessionView session, LikelyLinks links, GroupAgenda agenda) {
+        this.alerts = alerts;
+        this.session = session;
+        this.links = links;
+        this.agenda = agenda;
+    }
+
+    @Override
+    public Life ending(Life life, Instant now) {
+        return namingWhatFails(tellingOnlyIfLast(life));
+    }
+
+    /** Of 300 sites that come back, one tells the end: the first that resolves while no other still fails. */
+    private Life tellingOnlyIfLast(Life life) {
+        Set<String> waiting = life.tracking().group().awaitedBy();
+        if (waiting.isEmpty()) {
+            return life;
+        }
+        List<Life> others = agenda.siblings(life)
+                .filter(one -> one.tracking().group().awaitedBy().equals(waiting))
+                .toList();
+        if (others.stream().anyMatch(one -> !one.tracking().isNormal())) {
+            return awaited(life, Set.of());
+        }
+        others.forEach(one -> alerts.replaceAndStore(awaited(one, Set.of())));
+        return life;
+    }
+
+    /** Has the end of an alert told to those who read with the end of another that it still fails. */
+    private void await(Life failing, Life ended) {
+        Set<String> receivers = new HashSet<>(ended.tracking().heard());
+        receivers.addAll(ended.tracking().group().awaitedBy());
+        receivers.removeAll(failing.tracking().heard());
+        Set<String> before = failing.tracking().group().awaitedBy();
+        if (!before.containsAll(receivers)) {
+            receivers.addAll(before);
+            alerts.replaceAndStore(awaited(failing, receivers));
+        }
+    }
+
+    private static Life awaited(Life life, Set<String> receivers) {
+        return life.with(life.tracking().group().withAwaitedBy(receivers));
+    }
+
+    /** Has the resolution of an alert name the critical alerts of its fault that still fail, so that it does not read as the end of all. */
+    private Life namingWhatFails(Life life) {
+        if (life.alert().firedAt() == null
+                || !session.concluded().hasGuessed()
+                        && life.link().equals(GroupLink.NONE)
+                        && life.tracking().group().mentions().named().isEmpty()) {
+            return life;
+        }
+        Stream<Life> above = Stream.of(life.link().causeId(), life.link().leaderId())
+                .map(alerts::life)
+                .filter(Objects::nonNull);
+        Stream<Life> below = Stream.concat(
+                session.concluded().likelyConsequences(life.alert().id()).stream()
+                        .sorted()
+                        .map(alerts::life)
+                        .filter(one -> one != null && one.link().causeId() != null),
+                agenda.dependents(life.alert().id()).stream());
+        // their links may have ended before the alert, but whoever has read its messages does not know that
+        Stream<Life> named = life.tracking().group().mentions().named().keySet().stream()
+                .map(one -> alerts.life(new AlertKey(life.alert().cluster(), one.type(), one.subject())))
+                .filter(one -> one != null && one.alert().state() != AlertState.PENDING)
+                .sorted(Life.OLDEST_FIRST);
+        List<Life> failing = Stream.of(above, below, named)
+                .flatMap(some -> some)
+                .filter(one -> one.alert().severity() == Severity.CRITICAL
+                        && (one.phase().mayNotify()
+                                || staysQuietAfterItsSilence(one.alert())
+                                || failsByItself(one.alert(), life.alert()))
+                        && !one.tracking().isNormal())
+                .distinct()
+                .sorted(Comparator.comparing(links::placeInChain).reversed())
+                .toList();
+        if (failing.isEmpty()) {
+            return life;
+        }
+        if (life.link().afterword() == null) {
+            // of the alerts that other people are paged for, only the one that is named
+            Stream.concat(
+                            Stream.of(failing.get(0)),
+                            agenda.dependents(life.alert().id()).stream().filter(Set.copyOf(failing)::contains))
+                    .distinct()
+                    .toList()
+                    .forEach(one -> await(one, life));
+        }
+        boolean waits = agenda.dependents(life.alert().id()).stream()
+                .anyMatch(one -> pagesAfter(one, life) && failing.contains(one));
+        // the servers that an outage has named already say more than the sites on them
+        String text = Objects.requireNonNullElseGet(
+                life.link().afterword(),
+                () -> EffectsText.notBack(failing.stream().map(Life::alert).toList(), life.alert()));
+        return life.with(life.link().endingWith(waits ? text + ". You are notified again if that lasts" : text));
+    }
+
+    private static boolean staysQuietAfterItsSilence(Alert held) {
+        return held.acknowledged() && !held.suppression().isByAlert();
+    }
+
+    /** What failed before its servers were lost, and does so after their return, pages again, but hours may send that to other people. */
+    private static boolean failsByItself(Alert held, Alert ended) {
+        return SeveralNodes.isAboutSeveral(ended)
+                && Suppression.isConsequence(held)
+                && held.since().isBefore(ended.since())
+                && held.node() != null
+                && !SeveralNodes.isLoss(held)
+                && !held.stale()
+                && !Rules.wasSent(held);
+    }
+
+    private static boolean pagesAfter(Life dependent, Life ended) {
+        return !dependent.alert().acknowledged()
+                || new GroupState.Cover(ended.alert().id(), true)
+                        .equals(dependent.tracking().group().cover());
+    }
+}

@@ -1,0 +1,47 @@
+package io.tocsin.monitor.plan;
+
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Life;
+import io.tocsin.model.Reason;
+import io.tocsin.model.WayKind;
+import io.tocsin.monitor.plan.Notice.News;
+import io.tocsin.monitor.plan.Notice.Occasion;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Two messages about a group that wake nobody: its pending cause, and its end. Calls and incidents get neither. */
+public final class GroupNews {
+    private GroupNews() {}
+
+    /** Repeats an alert quietly with its likely cause, to those on its route who have had its page. */
+    public static void tellCause(Notices notices) {
+        Audience own = notices.audiences.own();
+        News news = new News(
+                ChangeKind.FIRED, Reason.CONSEQUENCES, notices.life.alert().message());
+        readers(notices, notices.life.tracking().heard())
+                .filter(one -> own.receivers().contains(one) && own.delay(one).isZero())
+                .forEach(one -> notices.add(new Notice(one, own, news, Occasion.CHANGE)));
+    }
+
+    /** Tells the end of an alert to those who have last read that it is {@linkplain GroupState#awaitedBy not back yet}. */
+    public static void tellAwaitedEnd(Notices notices) {
+        Life life = notices.life;
+        if (notices.change.needsNoAction() && !life.alert().open()) {
+            News news = new News(
+                    ChangeKind.RESOLVED,
+                    Reason.CONSEQUENCES,
+                    life.alert().resolution().because());
+            readers(notices, life.tracking().group().awaitedBy())
+                    .forEach(one -> notices.add(new Notice(one, notices.audiences.of(one), news, Occasion.CHANGE)));
+        }
+    }
+
+    private static Stream<String> readers(Notices notices, Set<String> names) {
+        return names.stream()
+                .filter(one -> notices.recipients.receivers().contains(one)
+                        && !notices.kinds.keepIncidents().contains(one)
+                        && !WayKind.of(one).equals(Optional.of(WayKind.CALL)))
+                .sorted();
+    }
+}
