@@ -152,3 +152,26 @@ cases:
   - at: 36m
     every: {from: 34m30s, to: 36m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 76, labels: {mount: data}}}
     expect: {notifications: []}
+- name: a disk that fills in 14 minutes pages once, and that page stays while it is full
+  timeline:
+  - {at: 16m, every: {from: 0s, to: 16m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 50, labels: {mount: data}}}}
+  - {at: 17m, every: {from: 16m30s, to: 17m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 53.6, labels: {mount: data}}}}
+  - {at: 18m, every: {from: 17m30s, to: 18m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 57.1, labels: {mount: data}}}}
+  - {at: 19m, every: {from: 18m30s, to: 19m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 60.7, labels: {mount: data}}}}
+  - {at: 20m, every: {from: 19m30s, to: 20m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 64.3, labels: {mount: data}}}}
+  - {at: 21m, every: {from: 20m30s, to: 21m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 67.9, labels: {mount: data}}}}
+  - {at: 22m, every: {from: 21m30s, to: 22m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 71.4, labels: {mount: data}}}}
+  - {at: 23m, every: {from: 22m30s, to: 23m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 75.0, labels: {mount: data}}}}
+  - {at: 23m, expect: {alerts: [{alert_type: disk_full, state: firing, severity: warning}]}}
+  - {at: 24m, every: {from: 23m30s, to: 24m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 78.6, labels: {mount: data}}}}
+  - {at: 25m, every: {from: 24m30s, to: 25m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 82.1, labels: {mount: data}}}}
+  - {at: 26m, every: {from: 25m30s, to: 26m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 85.7, labels: {mount: data}}}}
+  - {at: 26m, expect: {alerts: [{alert_type: disk_full, state: firing, severity: critical}]}}
+  - {at: 26m, ack: {alert_type: disk_full, by: ann}}
+  - {at: 26m10s, expect: {alerts: [{alert_type: disk_full, state: acknowledged}]}}
+  - {at: 27m, every: {from: 26m30s, to: 27m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 89.3, labels: {mount: data}}}}
+  - {at: 28m, every: {from: 27m30s, to: 28m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 92.9, labels: {mount: data}}}}
+  - {at: 29m, every: {from: 28m30s, to: 29m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 96.4, labels: {mount: data}}}}
+  - at: 50m
+    every: {from: 29m30s, to: 50m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 99, labels: {mount: data}}}
+    expect: {delivered: []}
