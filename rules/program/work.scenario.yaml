@@ -204,3 +204,36 @@ cases:
   timeline:
   - {at: 10m, expect: {alerts: [{alert_type: mysql_replica_lag, state: firing}]}}
   - {at: 20m, expect: {alerts: [{alert_type: mysql_replica_stalled, state: firing}], notifications: []}}
+- name: a status 4xx only warns while a probe through that proxy passes
+  series:
+    work_succeeded{node=lb, program=haproxy, work=requests}: 3x10 0x20
+    work_failed{node=lb, program=haproxy, work=requests}: 0x10 3x20
+  timeline:
+  - at: 0s
+    send:
+    - {type: health_check, node: shop, check_name: shop, result: pass, details: {url: "https://shop.example.org", component: site}, ttl: 1h}
+    - {type: metric, node: shop, name: certificate_days_left, value: 60, labels: {depends_on: lb}, ttl: 1h}
+  - {at: 16m, expect: {alerts: [{alert_type: haproxy_work_stopped, state: firing, severity: warning}]}}
+  - {at: 29m, expect: {alerts: []}}
+- name: a probe of another site does not count
+  series:
+    work_succeeded{node=lb, program=haproxy, work=requests}: 3x10 0x20
+    work_failed{node=lb, program=haproxy, work=requests}: 0x10 3x20
+  timeline:
+  - at: 0s
+    send:
+    - {type: health_check, node: shop, check_name: shop, result: pass, details: {url: "https://shop.example.org", component: site}, ttl: 1h}
+    - {type: metric, node: shop, name: certificate_days_left, value: 60, ttl: 1h}
+  - {at: 16m, expect: {alerts: [{alert_type: haproxy_work_stopped, state: firing, severity: critical}]}}
+- name: an insert every three seconds fails, beside reads that end in a rollback
+  series:
+    work_succeeded{node=n1, program=postgresql, work=writes}: 0.33x15 0x10
+    work_failed{node=n1, program=postgresql, work=writes}: 3x15 3.33x10
+  timeline:
+  - {at: 22m, expect: {alerts: [{alert_type: postgresql_work_stopped, state: firing, severity: critical}]}}
+- name: those reads stay quiet when the inserts only end
+  series:
+    work_succeeded{node=n1, program=postgresql, work=writes}: 0.33x15 0x10
+    work_failed{node=n1, program=postgresql, work=writes}: 3x15 3.1x10
+  timeline:
+  - {at: 25m, expect: {alerts: []}}
