@@ -335,3 +335,24 @@ cases:
   - at: 1m
     send: {type: system_alert, node: db-1, alert_type: postgresql_replica_gone, severity: warning, message: gone, labels: {job: postgres}, ttl: 1h}
   - {at: 3m, expect: {alerts: [{alert_type: postgresql_replica_gone, state: firing}], delivered: []}}
+- name: the machines of one site do not explain the backend of another
+  timeline:
+  - at: 0s
+    send:
+    - {type: metric, node: blog.example.org, name: certificate_days_left, value: 60, labels: {depends_on: "lb,db"}, ttl: 1h}
+    - {type: metric, node: lb, name: haproxy_backend_active_servers, value: 1, labels: {proxy: blog}, ttl: 1h}
+    - {type: metric, node: db, name: pg_up, value: 0, ttl: 1h}
+  - {at: 45s, expect: {alerts: [{alert_type: postgresql_down}]}}
+  - at: 45s
+    send: {type: metric, node: lb, name: haproxy_backend_status, value: 0, labels: {proxy: api}, ttl: 1h}
+  - {at: 2m, expect: {delivered: [{receiver: log}, {receiver: slack, quiet: false}, {receiver: pagerduty}]}}
+- name: a lock that turns up after the page is named quietly, and once
+  timeline:
+  - at: 0s
+    send: {type: component_health, node: n1, component: site, status: unhealthy, details: {check: site}, ttl: 1h}
+  - {at: 30s, expect: {alerts: [{alert_type: component_unhealthy}]}}
+  - at: 30s
+    send: {type: metric, node: n1, name: pg_waiting_queries, value: 20, labels: {lock: relation, datname: shop}, ttl: 1h}
+  - {at: 1m5s, expect: {delivered: [{receiver: log}, {receiver: slack, alert_type: component_unhealthy, quiet: true}]}}
+  - {at: 2m, restart: true}
+  - {at: 3m, expect: {delivered: []}}

@@ -237,3 +237,14 @@ cases:
     work_failed{node=n1, program=postgresql, work=writes}: 3x15 3.1x10
   timeline:
   - {at: 25m, expect: {alerts: []}}
+- name: the probe of a site with a backend of its own says nothing about another backend
+  series:
+    work_failed{node=lb, program=haproxy, work=requests, proxy=blog}: 0x30
+    work_succeeded{node=lb, program=haproxy, work=requests, proxy=api}: 3x10 0x20
+    work_failed{node=lb, program=haproxy, work=requests, proxy=api}: 0x10 3x20
+  timeline:
+  - at: 0s
+    send:
+    - {type: health_check, node: blog, check_name: blog, result: pass, details: {url: "https://blog.example.org", component: site}, ttl: 1h}
+    - {type: metric, node: blog, name: certificate_days_left, value: 60, labels: {depends_on: lb}, ttl: 1h}
+  - {at: 16m, expect: {alerts: [{alert_type: haproxy_work_stopped, state: firing, severity: critical}]}}

@@ -384,15 +384,15 @@ public final class AlertConclusions {
         return hasGuessed ? linksOf(alertId, true) : Map.of();
     }
 
-    /** The highest {@link Consequence#stoppedLayer} of the links from an alert to one of its causes; 0 if there is none. */
-    public int stoppedLayer(String alertId, String causeId) {
-        int layer = 0;
+    /** By the id of each cause of an alert that has stopped, its highest {@link Consequence#stoppedLayer}. */
+    public Map<String, Integer> stoppedLayers(String alertId) {
+        Map<String, Integer> layers = new HashMap<>();
         for (Drawn one = newest.get(alertId); one != null; one = one.older) {
-            if (one.conclusion instanceof Consequence link && link.causeId().equals(causeId)) {
-                layer = Math.max(layer, link.stoppedLayer());
+            if (one.conclusion instanceof Consequence link && link.stoppedLayer() > 0) {
+                layers.merge(link.causeId(), link.stoppedLayer(), Math::max);
             }
         }
-        return layer;
+        return layers;
     }
 
     /** The names of the rules that hold one alert to be a certain cause of another. */

@@ -210,12 +210,21 @@ public record LimitRow(
         };
     }
 
+    private boolean drains(Window fact) {
+        Double good = goodReading();
+        return good != null
+                && (window.figure() == WindowFigure.MEAN ? !direction.isBad(fact.value(), good) : fact.value() == good);
+    }
+
     /** The call by which its rule in DRL says that; empty if it has none. */
     String drainingCall() {
         Double good = goodReading();
         return good == null
                 ? ""
-                : "\n        .draining($r.value() " + (direction == LimitDirection.MAX ? "<= " : ">= ")
+                : "\n        .draining($r.value() "
+                        + (window.figure() != WindowFigure.MEAN
+                                ? "== "
+                                : direction == LimitDirection.MAX ? "<= " : ">= ")
                         + LimitDrl.number(good) + ")";
     }
 
@@ -236,8 +245,7 @@ public record LimitRow(
         finding = showsValue() ? finding.value(figure(fact)) : finding;
         finding = shownSide() == null ? finding : finding.limit(still ? clear : limit, shownSide());
         finding = work == null ? finding : finding.work(work.wire());
-        Double good = goodReading();
-        finding = finding.draining(good != null && !direction.isBad(((Window) fact).value(), good));
+        finding = finding.draining(fact instanceof Window of && drains(of));
         return runbook == null ? finding : finding.runbook(runbook);
     }
 }

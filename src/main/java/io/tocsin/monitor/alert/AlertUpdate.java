@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** An alert while {@link Lifecycle} changes it. Collects the transitions and builds the {@link Decision}. */
@@ -229,7 +230,8 @@ final class AlertUpdate {
     /** Begins the quiet time, after which the alert resolves, unless it is running. */
     void beginQuietTime() {
         if (clearSince == null) {
-            clearSince = now;
+            // the readings have been good since its windows began to drain
+            clearSince = Objects.requireNonNullElse(Tracking.Hold.allDrainingSince(holds), now);
             holds = List.of();
             trackingChanged = true;
         }

@@ -22,10 +22,13 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -86,14 +89,24 @@ public final class LikelyLinks {
      * on nginx alone.
      */
     public List<Life> blamed(Life life) {
+        Map<String, Integer> layers =
+                session.concluded().stoppedLayers(life.alert().id());
         List<Life> all = causes(life);
+        if (Set.copyOf(layers.values()).size() < 2) {
+            return all;
+        }
+        TreeMap<Integer, List<Life>> byLayer = all.stream()
+                .filter(one -> !one.tracking().isNormal())
+                .collect(Collectors.groupingBy(
+                        one -> layers.getOrDefault(one.alert().id(), 0), TreeMap::new, Collectors.toList()));
         return all.stream()
-                .filter(far -> !hasStopped(far, life)
-                        || all.stream()
-                                .noneMatch(near -> stoppedLayer(near, life) > stoppedLayer(far, life)
-                                        && !near.tracking().isNormal()
-                                        && !isLessSevere(near, far.alert())
-                                        && !explains(far, near)))
+                .filter(far ->
+                        byLayer
+                                .tailMap(layers.getOrDefault(far.alert().id(), Integer.MAX_VALUE), false)
+                                .values()
+                                .stream()
+                                .flatMap(List::stream)
+                                .allMatch(near -> isLessSevere(near, far.alert()) || explains(far, near)))
                 .toList();
     }
 
@@ -108,12 +121,9 @@ public final class LikelyLinks {
 
     /** Whether a likely cause of an alert has stopped by a fault of its own. */
     public boolean hasStopped(Life cause, Life consequence) {
-        return stoppedLayer(cause, consequence) > 0;
-    }
-
-    private int stoppedLayer(Life cause, Life consequence) {
         return session.concluded()
-                .stoppedLayer(consequence.alert().id(), cause.alert().id());
+                .stoppedLayers(consequence.alert().id())
+                .containsKey(cause.alert().id());
     }
 
     /** The open alerts of which one is a likely cause, in the order of their ids. */

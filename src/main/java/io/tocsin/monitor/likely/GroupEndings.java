@@ -52,14 +52,18 @@ public final class GroupEndings implements AlertFollower {
         if (waiting.isEmpty()) {
             return life;
         }
-        List<Life> others = agenda.siblings(life)
-                .filter(one -> one.tracking().group().awaitedBy().equals(waiting))
-                .toList();
-        if (others.stream().anyMatch(one -> !one.tracking().isNormal())) {
-            return awaited(life, Set.of());
+        List<Life> others = agenda.siblings(life).toList();
+        Set<String> told = new HashSet<>(waiting);
+        others.stream()
+                .filter(one -> !one.tracking().isNormal())
+                .forEach(one -> told.removeAll(one.tracking().group().awaitedBy()));
+        for (Life other : others) {
+            Set<String> left = new HashSet<>(other.tracking().group().awaitedBy());
+            if (left.removeAll(told)) {
+                alerts.replaceAndStore(awaited(other, left));
+            }
         }
-        others.forEach(one -> alerts.replaceAndStore(awaited(one, Set.of())));
-        return life;
+        return awaited(life, told);
     }
 
     /** Has the end of an alert told to those who read with the end of another that it still fails. */

@@ -202,8 +202,8 @@ public final class Leaders {
     }
 
     private static boolean wasOverBefore(Life other, Alert alert) {
-        return other.tracking().clearSince() != null
-                && other.tracking().clearSince().isBefore(alert.since());
+        return other.tracking().normalSince() != null
+                && other.tracking().normalSince().isBefore(alert.since());
     }
 
     private static boolean isLessSevere(Life other, Life life) {

@@ -21,6 +21,8 @@ public final class GroupNews {
                 ChangeKind.FIRED, Reason.CONSEQUENCES, notices.life.alert().message());
         readers(notices, notices.life.tracking().heard())
                 .filter(one -> own.receivers().contains(one) && own.delay(one).isZero())
+                // a push would take the place of the page on the screen
+                .filter(one -> !WayKind.of(one).equals(Optional.of(WayKind.PUSH)))
                 .forEach(one -> notices.add(new Notice(one, own, news, Occasion.CHANGE)));
     }
 

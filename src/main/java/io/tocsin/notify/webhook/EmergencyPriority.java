@@ -126,6 +126,8 @@ final class EmergencyPriority {
     /** The ids of the alerts for which a message may repeat. A cause stands for the consequences whose message it continues. */
     private Future<List<String>> repeating(List<Notification> all) {
         List<String> ids = all.stream()
+                // news of a cause must not end the ringing of its page
+                .filter(one -> !one.isQuiet() || one.alert().acknowledged())
                 .flatMap(one -> Stream.concat(
                         one.first() && one.attempts().isEmpty() && callsForAction(one)
                                 ? Stream.empty()

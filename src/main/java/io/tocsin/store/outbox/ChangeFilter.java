@@ -56,7 +56,9 @@ public enum ChangeFilter implements Wire {
             case GROUPS ->
                 one.change() == ChangeKind.ACKNOWLEDGED && !one.first()
                         ? "Alertmanager's format has no acknowledgements"
-                        : message(one, unknown);
+                        : one.first() && one.addsConsequences() && !one.alert().open()
+                                ? unknown
+                                : message(one, unknown);
             case SMS, CALLS -> phone(one, unknown);
             case PAGERDUTY, PAGERDUTY_WITH_ANSWERS, OPSGENIE -> incident(one, unknown);
         };

@@ -13,6 +13,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Notification;
+import io.tocsin.model.Reason;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.DeliveryResult.Delivered;
@@ -133,6 +134,14 @@ class PushoverTest {
         deliver(change("n1", ChangeKind.RESOLVED));
         assertThat(pushover.ringing()).isEmpty();
         assertThat(pushover.received()).hasSize(1);
+    }
+
+    @Test
+    void quietNewsOfACauseLeavesThePageRinging() throws Exception {
+        deliver(change("n1", ChangeKind.FIRED));
+        deliver(change("n1", ChangeKind.FIRED).following(false, false).because(Reason.CONSEQUENCES));
+        assertThat(pushover.ringing()).hasSize(1);
+        assertThat(pushover.received()).extracting(one -> one.get("priority")).containsExactly("2", "-1");
     }
 
     @Test
