@@ -34,8 +34,9 @@ public final class AlertNames {
      *
      * @param what the type with the part of the node, {@code disk usage (/var)}
      * @param where the node; empty for that of the alert that the reader knows, and for its cluster
+     * @param part that part alone; empty if it has none
      */
-    private record Name(String what, String where) {}
+    private record Name(String what, String where, String part) {}
 
     /**
      * The consequences of an alert by node: {@code node silent, disk usage (/var) on web-1 and web-2; checkin (backup) on db-1}.
@@ -86,8 +87,9 @@ public final class AlertNames {
         Incident incident = Incident.of(cause);
         List<String> names =
                 incident.consequences().stream().skip(incident.effects().size()).toList();
-        List<String> news =
-                names.stream().filter(name -> !restates(name, cause)).toList();
+        List<String> news = names.stream()
+                .filter(name -> !restates(name, cause) && !isAboutTheSame(name, cause))
+                .toList();
         // the unnamed ones need a list to be counted in
         return news.isEmpty() && incident.more() > 0 && !Outage.isAbout(cause) ? names : news;
     }
@@ -105,6 +107,15 @@ public final class AlertNames {
         String type = cause.type();
         boolean onItsNode = cause.subject().split("[/{]", 2)[0].equals(alert.node());
         return restates(Incident.name(alert), type, type.equals(Outage.ALERT_TYPE) && !onItsNode, onItsNode);
+    }
+
+    /** Whether a consequence is of the same family as its cause, and about the same disk, database or the like. */
+    private static boolean isAboutTheSame(String name, Alert cause) {
+        Name other = parse(name, cause);
+        return other.where.isEmpty()
+                && !other.part.isEmpty()
+                && name.startsWith(cause.alertType().split("_", 2)[0] + "_")
+                && other.part.equals(parse(Incident.name(cause), cause).part);
     }
 
     private static boolean restates(String name, Alert cause) {
@@ -137,7 +148,7 @@ public final class AlertNames {
         String plain = labelled ? stored.substring(0, brace) : stored;
         int space = endOfType(plain);
         if (space < 0) {
-            return new Name(shown(plain), "");
+            return new Name(shown(plain), "", "");
         }
         String type = plain.substring(0, space);
         String[] subject = plain.substring(space + 1).split("/", 2);
@@ -150,7 +161,9 @@ public final class AlertNames {
         String what = type.equals(type.toLowerCase(Locale.ROOT)) ? type.replace('_', ' ') : type;
         boolean here = subject[0].equals(known.node()) || subject[0].equals(known.cluster());
         return new Name(
-                shown(what) + part.map(one -> " (" + shown(one) + ")").orElse(""), here ? "" : shown(subject[0]));
+                shown(what) + part.map(one -> " (" + shown(one) + ")").orElse(""),
+                here ? "" : shown(subject[0]),
+                part.orElse(""));
     }
 
     /** Both can have spaces: a type of Grafana, as in {@code High load n1}, and a subject, as in {@code nodes_silent rack r1}. */

@@ -92,6 +92,8 @@ public final class EarlierTexts {
                 Matcher withdrawn = WITHDRAWN.matcher(detail);
                 yield withdrawn.lookingAt() ? List.of(Circumstance.withdrawnAt(withdrawn.group(1))) : List.of();
             }
+            case RAISED, FELL ->
+                detail.matches("from \\w++ to \\w++") ? List.of(Circumstance.mechanics(detail)) : List.of();
             case FIRED, ROUTED -> ofBeginning(detail);
             default -> List.of();
         };

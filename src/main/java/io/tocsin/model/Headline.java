@@ -18,7 +18,8 @@ public final class Headline {
     private static final Pattern CLAUSE = Pattern.compile("(\\S++ \\S.*?)(: |, (?=does |is ))");
 
     /** A message whose first clause has an opposite that can stand for its end. */
-    private static final Pattern DOWN = Pattern.compile("([^,:]{1,100}?) is down(?:$|[,:] )");
+    private static final Pattern DOWN = Pattern.compile(
+            "([^,:]{1,100}?) (?:is down|keeps going down|failed \\d++ of its last \\d++ checks)(?:$|[,:] )");
 
     /** The most characters of a summary; the name of the alert stands for a longer one. */
     private static final int LONGEST_SUMMARY = 100;
@@ -155,7 +156,7 @@ public final class Headline {
             return text;
         }
         // "status 502 from" needs its address
-        String address = "(?<! from )https?://" + Pattern.quote(node) + "(?::\\d{1,5})?";
+        String address = "(?<! from | at )https?://" + Pattern.quote(node) + "(?::\\d{1,5})?";
         return text.replaceAll(address + "/?:?(?: |$)", "").replaceAll(address + "(?=/)", "");
     }
 

@@ -19,7 +19,7 @@ final class PastTense {
             fail,fails/failed fills/filled finds/found gets/got grows/grew hang,hangs/hung holds/held keep,keeps/kept lack,lacks/lacked
             leave,leaves/left makes/made moves/moved needs/needed pass/passed pile,piles/piled reach,reaches/reached reads/read
             redirects/redirected refuse,refuses/refused reports/reported responds/responded runs/ran seems/seemed sees/saw stays/stayed
-            stop,stops/stopped supplies/supplied takes/took times/timed uses/used wait,waits/waited
+            stop,stops/stopped supplies/supplied take,takes/took times/timed uses/used wait,waits/waited
             """);
 
     private static final Set<String> PAST_ALREADY = Set.of("was", "were", "had", "could", "did");

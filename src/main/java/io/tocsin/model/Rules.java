@@ -231,10 +231,13 @@ public final class Rules {
             return component.component() + " is unhealthy" + probeError(component);
         }
         String status = text(component.details(), "status");
-        return probed(component) + " is down"
-                + (status.isEmpty()
-                        ? probeError(component)
-                        : ": status " + status + " from " + text(component.details(), "url"));
+        String url = text(component.details(), "url");
+        String error = text(component.details(), "error");
+        // the reason comes first, as a locked phone cuts the line
+        String reason = error.startsWith(url + ": ")
+                ? error.substring(url.length() + 2).replace(", expected a response", "") + " at " + url
+                : error;
+        return probed(component) + " is down: " + (status.isEmpty() ? reason : "status " + status + " from " + url);
     }
 
     /** The default runbook for a component. For a probed page, it is the section about its kind of failure. */

@@ -240,20 +240,24 @@ public final class NotificationText {
         if (!over) {
             lines.add(ChangesBefore.line(ChangesBefore.of(alert)));
         }
-        if (!over && !valueBesideMessage(alert).isEmpty()) {
+        boolean asks = !over && notification.change() != ChangeKind.ACKNOWLEDGED;
+        if (asks && !valueBesideMessage(alert).isEmpty() && !onlyRepeatsValue(alert)) {
             lines.add("Value: " + valueBesideMessage(alert));
         }
-        whenFired(alert).ifPresent(then -> lines.add(sentence(Text.cut(then, FIRED_MESSAGE))));
+        if (asks && notification.change() != ChangeKind.FIRED) {
+            whenFired(alert).ifPresent(then -> lines.add(sentence(Text.cut(then, FIRED_MESSAGE))));
+        }
         if (!AlertNames.consequences(alert).isEmpty()) {
             lines.add("Also affected: " + Text.cut(AlertNames.consequences(alert), CONSEQUENCES));
         }
         Headline.replacedName(alert).ifPresent(name -> lines.add("Alert: " + name));
         String severity = alert.severity().wire();
+        boolean isNewSeverity = notification.change() == ChangeKind.RAISED || notification.change() == ChangeKind.FELL;
         lines.add(
                 over
                         ? "Was " + severity + " from " + Rules.time(alert.since()) + " to "
                                 + Rules.time(alert.resolution().at())
-                        : sentence(severity) + " since " + Rules.time(alert.since()));
+                        : (isNewSeverity ? "Open" : sentence(severity)) + " since " + Rules.time(alert.since()));
         unrecorded(alert).ifPresent(note -> lines.add("⚠️ " + note));
         return lines.stream()
                 .filter(line -> !line.isBlank())
@@ -349,6 +353,16 @@ public final class NotificationText {
         return unit(alert).map(unit -> value(alert, unit)).orElse("");
     }
 
+    /** A default message has its figure, so a line with the value adds only a limit, and one of 100 % goes without saying. */
+    private static boolean onlyRepeatsValue(Alert alert) {
+        Double limit = alert.symptom().limit();
+        return isDefault(alert.symptom()) && (limit == null || limit == 100);
+    }
+
+    private static boolean isDefault(Symptom symptom) {
+        return symptom.runbook() != null && symptom.runbook().startsWith("docs/runbooks/");
+    }
+
     private static String valueAtEnd(Alert alert) {
         Double value = alert.resolution().value();
         return value == null || alert.hasEndedUnconfirmed()
@@ -360,7 +374,7 @@ public final class NotificationText {
     private static Optional<String> unit(Alert alert) {
         Symptom symptom = alert.symptom();
         String number = symptom.value() == null ? "" : Text.number(symptom.value());
-        boolean isDefault = symptom.runbook() != null && symptom.runbook().startsWith("docs/runbooks/");
+        boolean isDefault = isDefault(symptom);
         Matcher figure = FIGURE.matcher(alert.message());
         boolean converted = false;
         while (figure.find()) {

@@ -331,4 +331,23 @@ class NotificationTextTest {
                         .alert())))
                 .isEqualTo("n1: 100 % fail for 1 minute, not 2.1 minutes");
     }
+
+    @Test
+    void riseRepeatsNeitherItsTitleNorItsDisk() {
+        Alert disk = AlertBuilder.of(new AlertKey("default", "disk_full", "n1//var"), AT)
+                .node("n1")
+                .says(Severity.CRITICAL, "/var is filling up")
+                .state(AlertState.FIRING)
+                .alert()
+                .in(new Incident("1", List.of("disk_usage n1//var"), 0));
+
+        assertThat(NotificationText.lines(notification(disk, ChangeKind.RAISED, null, "from warning to critical")))
+                .containsExactly("Open since 13:30 UTC");
+    }
+
+    @Test
+    void siteThatFailedOftenIsBackToo() {
+        assertThat(titleOfEnd("n1 failed 6 of its last 62 checks: status 502"))
+                .isEqualTo("Resolved: n1 is back after 1 minute");
+    }
 }

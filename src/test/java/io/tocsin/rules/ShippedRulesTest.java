@@ -71,7 +71,11 @@ class ShippedRulesTest {
                                     .results()
                                     .map(found -> found.group(1)))
                             .isNotEmpty()
-                            .containsOnly(runbook);
+                            // the components that probes check have a page of their own
+                            .hasSameElementsAs(
+                                    file.endsWith("threshold/component.drl")
+                                            ? List.of(runbook, "docs/runbooks/site.md")
+                                            : List.of(runbook));
                 });
     }
 

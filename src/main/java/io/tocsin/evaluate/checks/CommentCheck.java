@@ -124,7 +124,7 @@ public final class CommentCheck {
                     "the finding names the runbook " + named + ", the comment "
                             + (runbook.isEmpty() ? "none" : runbook),
                     several ? "list the runbook of each finding after Runbook:" : "one rule has one runbook");
-        } else if (named == null && !runbook.isEmpty() && conclusion.first(".keepsOpen") == null) {
+        } else if (call == null && !runbook.isEmpty() && conclusion.first(".keepsOpen") == null) {
             add(
                     finding.at(),
                     "the finding of " + rule.name() + " names no runbook, though the comment does",

@@ -437,11 +437,11 @@ public final class Lifecycle {
             update.ack = null;
             Interruptions.resumeOrRestart(update, now);
             update.schedule = update.schedule.withRise(new Schedule.Rise(before, now));
-            update.transition(ChangeKind.RAISED, cause, detail);
+            update.transition(ChangeKind.RAISED, cause, detail).stating(Circumstance.mechanics(detail));
         } else if (severity.compareTo(before) < 0) {
             Interruptions.interrupt(update, now);
             update.schedule = update.schedule.afterFall(now);
-            update.transition(ChangeKind.FELL, cause, detail);
+            update.transition(ChangeKind.FELL, cause, detail).stating(Circumstance.mechanics(detail));
         }
     }
 

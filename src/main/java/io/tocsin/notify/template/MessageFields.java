@@ -1,5 +1,7 @@
 package io.tocsin.notify.template;
 
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Reason;
 import com.samskivert.mustache.Mustache;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertLinks;
@@ -269,7 +271,9 @@ public final class MessageFields {
         message.put("several", all.size() > 1);
         message.put(
                 "quiet",
-                all.stream().anyMatch(Notification::isQuiet)
+                all.stream()
+                                .anyMatch(one -> one.isQuiet()
+                                        || one.change() == ChangeKind.RESOLVED && one.reason() == Reason.CONSEQUENCES)
                         && all.stream().allMatch(one -> one.isQuiet() || !ChangeFilter.asks(one)));
         message.put("receiver", first.receiver());
         message.put("page", page());
