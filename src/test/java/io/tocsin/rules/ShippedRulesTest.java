@@ -93,8 +93,8 @@ class ShippedRulesTest {
                     .containsExactlyInAnyOrderElementsOf(rules.stream()
                             .map(file -> file.replaceFirst("(drl|csv)$", "scenario.yaml"))
                             .toList());
-            // those of alerts without a rule file are in a folder
-            assertThat(books.filter(Files::isRegularFile))
+            // those of alerts without a rule file are in a folder, and site.md is the second page of component.drl
+            assertThat(books.filter(Files::isRegularFile).filter(book -> !book.endsWith("site.md")))
                     .hasSameElementsAs(rules.stream()
                             .filter(file -> !Path.of(file).startsWith(FACTS))
                             .map(file -> runbook(Path.of(file)))
