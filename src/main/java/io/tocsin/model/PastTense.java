@@ -57,7 +57,8 @@ final class PastTense {
         while (clauses.find()) {
             String clause = clauses.group();
             Optional<String> changed = ofClause(clause);
-            if (WITH_OWN_VERB.matcher(clause).lookingAt() && changed.isPresent() != hasVerb) {
+            // what follows a colon often has no verb: "is filling up: 80 % now, and full in an hour"
+            if (past.indexOf(": ") < 0 && WITH_OWN_VERB.matcher(clause).lookingAt() && changed.isPresent() != hasVerb) {
                 return text;
             }
             hasVerb |= changed.isPresent();
