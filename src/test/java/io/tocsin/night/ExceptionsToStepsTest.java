@@ -12,6 +12,7 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     private static final String REPEATED = "a call is repeated";
     private static final String NOT_DUE = "a call is not due";
     private static final String OFF_THE_ROUTE = "somebody off the route is called";
+    private static final String INFORMED = "somebody off the route is informed";
     private static final String LEAD = "db-lead-phone";
 
     @Test
@@ -112,6 +113,26 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
         fires(1200, END, "AppDown", "shop");
 
         assertFinds(REPEATED, again(to("shop-chat"), "shop-chat", 500));
+    }
+
+    @Test
+    void endLeavesTheRouteOnlyForThoseWhoHaveReadThatItIsNotBackYet() {
+        row("db", "db-chat");
+        row("shop", "shop-chat");
+        events.add(new Event.DependsOn(ALL_NIGHT, "n20", List.of("n1")));
+        fails(600, 900, "n1", Layer.CACHE);
+        fails(610, END, "n20", Layer.PROBE);
+
+        assertFinds(INFORMED, without(to("db-chat").and(about("redis_down")).and(one -> !one.tells())));
+    }
+
+    @Test
+    void pendingCauseIsNamedOnlyToThoseWhoWerePaged() {
+        row("db", "db-chat");
+        fails(600, END, "n1", Layer.CACHE);
+        fails(660, END, "n1", Layer.DISK);
+
+        assertFinds(INFORMED, again(about("redis_down").and(one -> one.sent().isQuiet()), "shop-chat", 0));
     }
 
     @Test

@@ -122,11 +122,22 @@ final class NobodyElseIsNotified implements Invariant {
                         && call.receiver().equals(news.receiver())
                         && (call.thread().equals(news.thread()) || manual.mayCause(news.alert(), call.alert())));
         return called
+                        || wasAwaited(manual, news)
                         || manual.deliveries.mayStandIn(news)
                         || manual.moments(news.alert().firedAt, news.at()).stream()
                                 .anyMatch(at -> isInvolved(manual, news, at))
                 ? null
                 : "somebody off the route is informed";
+    }
+
+    /** Whoever has read that an alert is not back yet is told of its end. An incident has no room for that line. */
+    private static boolean wasAwaited(Manual manual, Message end) {
+        return end.change() == ChangeKind.RESOLVED
+                && !Installation.isPager(end.receiver())
+                && manual.deliveries.attempts().stream()
+                        .filter(one -> one.receiver().equals(end.receiver()) && one.alert() != end.alert())
+                        .filter(one -> end.alert().firedAt <= one.decidedAt() && one.decidedAt() <= end.decidedAt())
+                        .anyMatch(one -> one.saysStillFails(end.alert()));
     }
 
     private static boolean isSilenced(Manual manual, History alert, int first, int last) {

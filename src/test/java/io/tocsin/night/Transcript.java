@@ -142,7 +142,7 @@ final class Transcript {
         boolean saysStillFails(History other) {
             String afterword = GroupLink.of(sent.alert()).afterword();
             return afterword != null
-                    && (afterword.endsWith(" more")
+                    && (afterword.matches(".* \\d+ more(\\..*)?")
                             || other.node() == null
                             || other.node().equals(alert.node())
                             || List.of(afterword.split("\\W+")).contains(other.node()));
