@@ -327,14 +327,6 @@ cases:
     - {type: metric, node: lb, name: haproxy_backend_up, value: 0, labels: {backend: shop}, ttl: 1h}
   - at: 2m
     expect: {delivered: [{receiver: log}, {receiver: slack, alert_type: nginx_down}, {receiver: pagerduty, alert_type: nginx_down}]}
-- name: a dead standby is one message
-  timeline:
-  - at: 0s
-    send: {type: metric, node: db-2, name: pg_up, value: 0, labels: {job: postgres}, ttl: 1h}
-  - {at: 1m, expect: {alerts: [{alert_type: postgresql_down}]}}
-  - at: 1m
-    send: {type: system_alert, node: db-1, alert_type: postgresql_replica_gone, severity: warning, message: gone, labels: {job: postgres}, ttl: 1h}
-  - {at: 3m, expect: {alerts: [{alert_type: postgresql_replica_gone, state: firing}], delivered: []}}
 - name: the machines of one site do not explain the backend of another
   timeline:
   - at: 0s

@@ -338,6 +338,9 @@ public final class Lifecycle {
             if (held) {
                 fire(update, state, earlier, findings.cause(), now);
             }
+        } else if (Hold.allDrainingSince(update.holds) != null) {
+            // it goes on saying how bad it was, and not what is left of that in a window
+            return stale(update, false, findings.cause()).decision();
         } else if (held && !severityUnconfirmed) {
             update.symptom = state.symptom();
             update.labels = state.labels();
