@@ -53,12 +53,14 @@ final class PastTense {
     static String of(String text) {
         StringBuilder past = new StringBuilder();
         boolean hasVerb = false;
+        boolean inReason = false;
         Matcher clauses = CLAUSE.matcher(text);
         while (clauses.find()) {
             String clause = clauses.group();
             Optional<String> changed = ofClause(clause);
             // what follows a colon often has no verb: "is filling up: 80 % now, and full in an hour"
-            if (past.indexOf(": ") < 0 && WITH_OWN_VERB.matcher(clause).lookingAt() && changed.isPresent() != hasVerb) {
+            inReason |= hasVerb && clause.startsWith(": ");
+            if (!inReason && WITH_OWN_VERB.matcher(clause).lookingAt() && changed.isPresent() != hasVerb) {
                 return text;
             }
             hasVerb |= changed.isPresent();
