@@ -1,14 +1,14 @@
 package io.tocsin.notify.template;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Reason;
 import com.samskivert.mustache.Mustache;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertLinks;
+import io.tocsin.model.ChangeKind;
 import io.tocsin.model.JobOutput;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Loopback;
 import io.tocsin.model.Notification;
+import io.tocsin.model.Reason;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
