@@ -76,7 +76,7 @@ final class Acknowledgements {
                 if (answered(ack).stream()
                         .anyMatch(answered -> manual.mayShareAFault(answered, one)
                                 && !manual.mayCause(answered, one)
-                                && !outlasts(one, answered, at)
+                                && (!outlasts(one, answered, at) || awaitsAnotherRepair(one, ack, at))
                                 && shown.wasShown(ack.sight(), answered(ack), one)
                                 && goesToTheSamePeople(one, answered, ack, at))) {
                     return true;
@@ -91,6 +91,16 @@ final class Acknowledgements {
                 && !Exemptions.waitsAfter(manual, cause, alert, at)
                 && Chains.liesBelow(manual.night, cause, alert)
                 && !Chains.liesBelow(manual.night, alert, cause);
+    }
+
+    /** Whoever takes a database together with its full disk has repaired the fault only when both are back. */
+    private boolean awaitsAnotherRepair(History alert, Acknowledgement ack, int at) {
+        return manual.transcript.alerts.values().stream()
+                .anyMatch(cause -> cause.isOpen(ack.span().from())
+                        && cause.at(ack.span().from()).acknowledged()
+                        && Chains.liesBelow(manual.night, cause, alert)
+                        && (cause.isOpen(at) || Exemptions.waitsAfter(manual, cause, alert, at))
+                        && shown.wasShown(ack.sight(), answered(ack), cause));
     }
 
     private boolean goesToTheSamePeople(History alert, History answered, Acknowledgement ack, int at) {

@@ -189,6 +189,14 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void responseToTwoCausesCoversAConsequenceOnlyUntilBothAreRepaired() {
+        assertFinds(
+                KeptNights.read("two-causes-are-taken-together"),
+                UNTOLD,
+                later(120, about("haproxy_backend_down").and(between(3600, 3800))));
+    }
+
+    @Test
     void warningDoesNotStandForARiseOutsideTheHours() {
         assertFinds(KeptNights.read("rise-outside-the-hours"), UNTOLD, without(Message::isCritical));
     }

@@ -14,6 +14,7 @@ import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -213,9 +214,11 @@ public final class GroupAgenda implements AlertFollower {
 
     /** Notes an alert whose notifications were just planned, as it may have begun to wait for a page of its own. */
     public void planned(Life life, Instant now) {
-        if (now.equals(life.tracking().group().unnamedSince())
-                && life.tracking().group().repair() == null) {
-            reviewAt(life.alert().key(), now.plus(AlertGroups.UNNAMED_FOR));
+        Instant since = life.tracking().group().unnamedSince();
+        if (since != null && life.tracking().group().repair() == null) {
+            reviewAt(
+                    life.alert().key(),
+                    Collections.max(List.of(since.plus(AlertGroups.UNNAMED_FOR), now.plusSeconds(1))));
         }
     }
 

@@ -7,6 +7,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.EffectsText;
 import io.tocsin.model.GroupLink;
 import io.tocsin.model.GroupState;
+import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
@@ -68,7 +69,9 @@ public final class GroupEndings implements AlertFollower {
 
     /** Has the end of an alert told to those who read with the end of another that it still fails. */
     private void await(Life failing, Life ended) {
-        Set<String> receivers = new HashSet<>(ended.tracking().heard());
+        // people get no end of an alert whose message a cause has reused
+        boolean isTold = Incident.of(ended.alert()).continuedBy() == null;
+        Set<String> receivers = new HashSet<>(isTold ? ended.tracking().heard() : Set.of());
         receivers.addAll(ended.tracking().group().awaitedBy());
         receivers.removeAll(failing.tracking().heard());
         Set<String> before = failing.tracking().group().awaitedBy();

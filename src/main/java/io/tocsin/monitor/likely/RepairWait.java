@@ -13,6 +13,7 @@ import java.time.Instant;
  * <pre>
  * the alert                                      pages
  * ---------------------------------------------  ------------------------------------------------------
+ * flaps, and is normal at the repair             with its next return
  * is about a probe                               when that has failed twice more, or its wait is over
  * is another consequence with @wait_after_cause  when that time is over, as its windows have to drain
  * was released by the guard                      after a minute, together with the rest of its group
@@ -46,6 +47,9 @@ public final class RepairWait {
     }
 
     private static GroupState.Repair begin(Life life, Instant now) {
+        if (life.tracking().history().flapsAndIsClear()) {
+            return new GroupState.Repair(now, now, 0);
+        }
         if (life.link().released()) {
             return new GroupState.Repair(now, now.plus(AFTER_GUARD), GroupState.Repair.NEVER);
         }

@@ -9,6 +9,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.WayKind;
 import io.tocsin.store.outbox.DeliveryPlan;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -86,7 +87,7 @@ public final class FollowerNotices {
             }
         }
         Instant since =
-                unnamed && state.unnamedSince() == null && !state.overdue() ? notices.now : state.unnamedSince();
+                unnamed && state.unnamedSince() == null && !state.overdue() ? announcedAt() : state.unnamedSince();
         return planned -> {
             Life joined = shares && !life.link().sharesIncident()
                     ? planned.with(planned.alert()
@@ -96,6 +97,13 @@ public final class FollowerNotices {
                     : planned;
             return joined.with(joined.tracking().group().unnamed(since, state.overdue()));
         };
+    }
+
+    /** An alert that hours or an edit bring to PagerDuty after ten minutes has waited long enough for its incident. */
+    private Instant announcedAt() {
+        return notices.change.released != null
+                ? notices.now
+                : Collections.max(List.of(life.severeSince(), life.alert().levelSince()));
     }
 
     /** A colleague who passes the alert on wants somebody woken, and so do the steps of a late cause that its leader lacks. */

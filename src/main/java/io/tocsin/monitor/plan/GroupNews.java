@@ -35,8 +35,24 @@ public final class GroupNews {
                     Reason.CONSEQUENCES,
                     life.alert().resolution().because());
             readers(notices, life.tracking().group().awaitedBy())
-                    .forEach(one -> notices.add(new Notice(one, notices.audiences.of(one), news, Occasion.CHANGE)));
+                    .filter(one -> !hasDelay(notices, one))
+                    .forEach(one -> notices.add(new Notice(one, audienceOfEnd(notices, one), news, Occasion.CHANGE)));
         }
+    }
+
+    /** An acknowledgement may have come before the turn of such a contact method, which has then read nothing. */
+    private static boolean hasDelay(Notices notices, String receiver) {
+        return notices.recipients
+                .personOf(receiver)
+                .filter(person ->
+                        !notices.audiences.own().named(person).delay(receiver).isZero())
+                .isPresent();
+    }
+
+    /** The end of another team's alert waits for the end of quiet hours. */
+    private static Audience audienceOfEnd(Notices notices, String receiver) {
+        Audience route = notices.audiences.of(receiver);
+        return route.named(notices.lastRoutes).receivers().contains(receiver) ? route : route.ofWarning();
     }
 
     private static Stream<String> readers(Notices notices, Set<String> names) {

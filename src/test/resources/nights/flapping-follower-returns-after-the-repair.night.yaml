@@ -1,0 +1,140 @@
+# A follower that flaps is normal when its leader ends, so that end does not name it. It pages as soon as it fails again.
+seed: 10124
+installation:
+  teams: [db, shop]
+  nodes:
+  - {name: n30, team: db, env: prod, place: sw4}
+  - {name: n10, team: db, env: prod, place: sw10}
+  - {name: n25, team: db, env: prod, place: sw7}
+  - {name: n19, team: db, env: prod, place: sw9}
+  - {name: n9, team: db, env: prod, place: sw4}
+  - {name: n13, team: db, env: prod, place: sw12}
+  - {name: n12, team: db, env: prod, place: sw10}
+  - {name: n8, team: shop, env: test, place: sw5}
+  - {name: n16, team: shop, env: prod, place: sw12}
+  - {name: n1, team: shop, env: test, place: sw7}
+  - {name: n24, team: db, env: prod, place: sw3}
+  - {name: n6, team: shop, env: prod, place: sw2}
+  - {name: n11, team: shop, env: prod, place: sw1}
+  - {name: n26, team: shop, env: prod, place: sw4}
+  - {name: n4, team: db, env: prod, place: sw2}
+  - {name: n21, team: shop, env: prod, place: sw3}
+  - {name: n14, team: shop, env: test, place: sw13}
+  - {name: n32, team: shop, env: prod, place: sw11}
+  - {name: n3, team: db, env: prod, place: sw13}
+  - {name: n22, team: shop, env: prod, place: sw5}
+  - {name: n23, team: db, env: prod, place: sw13}
+  - {name: n2, team: shop, env: prod, place: sw13}
+  - {name: n5, team: shop, env: prod, place: sw1}
+  - {name: n31, team: shop, env: prod, place: sw3}
+  - {name: n29, team: db, env: prod, place: sw3}
+  - {name: n27, team: db, env: prod, place: sw10}
+  - {name: n15, team: db, env: prod, place: sw6}
+  - {name: n18, team: shop, env: prod, place: sw2}
+  - {name: n20, team: db, env: prod, place: sw2}
+  - {name: n17, team: db, env: prod, place: sw8}
+  - {name: n28, team: shop, env: prod, place: sw5}
+  - {name: n7, team: db, env: prod, place: sw13}
+  - {name: site2, team: db, env: prod, place: nowhere}
+  - {name: site1, team: db, env: prod, place: nowhere}
+  quorum: []
+  rows:
+  - {labels: [{label: env, values: [test]}], receivers: [], steps: [], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [db]}], hours: 03:28:00-03:41:00, receivers: [db-chat], steps: [{to: [db-oncall], after: 240}, {to: [db-lead], after: 960}], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [shop]}], hours: 03:26:00-27:23:00, receivers: [shop-chat], steps: [], groupWait: 30, continues: true, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [shop]}], severity: critical, hours: 03:26:00-27:23:00, receivers: [shop-oncall], steps: [{to: [shop-oncall], after: 480}, {to: [shop-lead], after: 720, every: 780}], groupWait: 30, groupBy: "", unless: []}
+  windows: []
+  handover: 3720
+events:
+- DependsOn: {span: 03:00:00, node: n10, upstream: [n25]}
+- DependsOn: {span: 03:00:00, node: n25, upstream: [n30]}
+- DependsOn: {span: 03:00:00, node: n19, upstream: [n25]}
+- DependsOn: {span: 03:00:00, node: site2, upstream: [n10]}
+- DependsOn: {span: 03:00:00, node: site1, upstream: [n10]}
+- Outage: {span: 03:14:00-03:16:54, nodes: [n30, n10, n25, n19, n9, n13]}
+- Answer: {span: 03:14:09, choice: 557}
+- LayerFault: {span: 03:14:21-03:28:20, node: n25, layer: DATABASE}
+- LayerFault: {span: 03:14:29-03:28:35, node: n10, layer: PROBE}
+- LayerFault: {span: 03:14:37-03:15:33, node: n10, layer: PROXY}
+- LayerFault: {span: 03:14:58-03:28:22, node: n10, layer: DATABASE}
+- LayerFault: {span: 03:15:14-03:28:45, node: n19, layer: PROBE}
+- OutageResponse: {span: 03:15:16, kind: ACKNOWLEDGE_FOR_A_TEAM, choice: 738}
+- Chosen: {span: 03:15:16, receiver: pagerduty, alert: "nodes_down n10 and others"}
+- Answer: {span: 03:15:20, choice: 458}
+- Chosen: {span: 03:15:20, receiver: pagerduty, alert: "nodes_unreachable switch sw4"}
+- Answer: {span: 03:15:53, choice: 286}
+- LayerFault: {span: 03:16:10-03:28:38, node: n25, layer: PROXY}
+- LayerFault: {span: 03:16:55-03:18:17, node: n10, layer: PROXY}
+- OutageResponse: {span: 03:17:46, kind: RESOLVE, choice: 417}
+- HandBack: {span: 03:19:09, kind: WITHDRAW, choice: 684, lasts: 60}
+- LayerFault: {span: 03:19:45-03:20:43, node: n10, layer: PROXY}
+- LayerFault: {span: 03:20:07-03:28:26, node: n30, layer: DATABASE}
+- Outage: {span: 03:20:18-03:31:18, nodes: [n8, n16, n1, n24, n6]}
+- Answer: {span: 03:20:32, choice: 643}
+- Chosen: {span: 03:20:32, receiver: slack, alert: "postgresql_down n10/pg_up{depends_on=n25, env=prod, instance=n10:9100, job=node, switch=sw10}"}
+- LayerFault: {span: 03:21:56-03:23:21, node: n10, layer: PROXY}
+- Outage: {span: 03:23:19-03:25:03, nodes: [site2, site1, n12, n11]}
+- Answer: {span: 03:23:35, choice: 572}
+- Chosen: {span: 03:23:35, receiver: pagerduty, alert: "node_failure n6"}
+- Answer: {span: 03:23:47, choice: 596}
+- Chosen: {span: 03:23:47, receiver: shop-chat, alert: "node_failure n16"}
+- Answer: {span: 03:23:52, choice: 449}
+- Chosen: {span: 03:23:52, receiver: slack, alert: "postgresql_down n30/pg_up{env=prod, instance=n30:9100, job=node, switch=sw4}"}
+- HandBack: {span: 03:24:17, kind: WITHDRAW, choice: 285, lasts: 240}
+- HandBack: {span: 03:24:23, kind: CHANGE_DURATION, choice: 114}
+- LayerFault: {span: 03:24:30-03:25:25, node: n10, layer: PROXY}
+- Answer: {span: 03:24:31, choice: 789}
+- Chosen: {span: 03:24:31, receiver: slack, alert: "node_failure n6"}
+- Answer: {span: 03:25:14, choice: 430}
+- Chosen: {span: 03:25:14, receiver: slack, alert: "node_failure n11"}
+- LayerFault: {span: 03:26:23-03:27:43, node: n10, layer: PROXY}
+- Answer: {span: 03:26:30, choice: 321}
+- Chosen: {span: 03:26:30, receiver: slack, alert: "node_failure n24"}
+- HandBack: {span: 03:26:50, kind: WITHDRAW, choice: 707, lasts: 180}
+- HandBack: {span: 03:27:10, kind: WITHDRAW, choice: 50, lasts: 360}
+- HandBack: {span: 03:27:19, kind: PASS_ON, choice: 479}
+- LayerFault: {span: 03:27:33-03:42:56, node: n30, layer: PROBE}
+- HandBack: {span: 03:28:08, kind: WITHDRAW, choice: 138, lasts: 360}
+- Answer: {span: 03:28:24, choice: 721}
+- HandBack: {span: 03:28:24, kind: PASS_ON, choice: 504, lasts: 300}
+- HandBack: {span: 03:28:24, kind: WITHDRAW, choice: 649, lasts: 60}
+- Chosen: {span: 03:28:24, receiver: shop-chat, alert: "node_failure n6"}
+- LayerFault: {span: 03:28:41-03:33:29, node: n10, layer: PROXY}
+- Answer: {span: 03:29:22, choice: 466}
+- Chosen: {span: 03:29:22, receiver: shop-chat, alert: "node_failure n16"}
+- HandBack: {span: 03:30:02, kind: WITHDRAW, choice: 491, lasts: 420}
+- HandBack: {span: 03:30:09, kind: CHANGE_DURATION, choice: 668, lasts: 60}
+- HandBack: {span: 03:30:50, kind: PASS_ON, choice: 156, lasts: 180}
+- HandBack: {span: 03:32:33, kind: PASS_ON, choice: 890, lasts: 240}
+- HandBack: {span: 03:33:26, kind: WITHDRAW, choice: 861, lasts: 420}
+- HandBack: {span: 03:33:36, kind: PASS_ON, choice: 178, lasts: 300}
+- Outage: {span: 03:33:44-03:44:44, nodes: [n21, n14, n32, n3]}
+- OutageResponse: {span: 03:33:47, kind: RESOLVE, choice: 622}
+- Outage: {span: 03:33:54-03:41:54, nodes: [n30, n10, n25, n19, n9, n13]}
+- Answer: {span: 03:33:54, choice: 772}
+- Chosen: {span: 03:33:54, receiver: pagerduty, alert: "component_unhealthy n30/site{env=prod, instance=n30:9100, job=node, switch=sw4}"}
+- Answer: {span: 03:34:19, choice: 755}
+- Chosen: {span: 03:34:19, receiver: shop-chat, alert: "nodes_down n10 and others"}
+- Answer: {span: 03:34:45, choice: 435}
+- Chosen: {span: 03:34:45, receiver: db-chat, alert: "nodes_unreachable switch sw4"}
+- HandBack: {span: 03:35:07, kind: PASS_ON, choice: 23, lasts: 180}
+- Answer: {span: 03:35:16, choice: 751}
+- Chosen: {span: 03:35:16, receiver: shop-chat, alert: "nodes_down n10 and others"}
+- Answer: {span: 03:35:40, choice: 401}
+- Chosen: {span: 03:35:40, receiver: shop-chat, alert: "nodes_down n10 and others"}
+- Answer: {span: 03:36:06, choice: 457}
+- Chosen: {span: 03:36:06, receiver: shop-chat, alert: "nodes_down n10 and others"}
+- HandBack: {span: 03:36:16, kind: WITHDRAW, choice: 591, lasts: 300}
+- Answer: {span: 03:36:55, choice: 670}
+- HandBack: {span: 03:36:55, kind: PASS_ON, choice: 236, lasts: 60}
+- Chosen: {span: 03:36:55, receiver: shop-a-phone, alert: "nodes_down n10 and others"}
+- Answer: {span: 03:37:29, choice: 295}
+- Chosen: {span: 03:37:29, receiver: shop-chat, alert: "nodes_down n10 and others"}
+- HandBack: {span: 03:39:10, kind: WITHDRAW, choice: 215}
+- HandBack: {span: 03:39:40, kind: PASS_ON, choice: 173, lasts: 180}
+- HandBack: {span: 03:40:15, kind: CHANGE_DURATION, choice: 171, lasts: 120}
+- HandBack: {span: 03:40:17, kind: CHANGE_DURATION, choice: 295, lasts: 180}
+- HandBack: {span: 03:42:57, kind: CHANGE_DURATION, choice: 982, lasts: 60}
+- HandBack: {span: 03:43:33, kind: WITHDRAW, choice: 672, lasts: 420}
+- HandBack: {span: 03:46:31, kind: WITHDRAW, choice: 445, lasts: 420}
+- HandBack: {span: 03:47:03, kind: WITHDRAW, choice: 995, lasts: 420}

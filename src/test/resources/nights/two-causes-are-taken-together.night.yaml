@@ -1,0 +1,104 @@
+# A database is acknowledged together with its full disk. Their proxy pages again after both are repaired.
+seed: 10052
+installation:
+  teams: [db, shop, web]
+  nodes:
+  - {name: n1, team: web, env: prod, place: sw1}
+  - {name: n2, team: db, env: prod, place: sw6}
+  - {name: n3, team: web, env: prod, place: sw1}
+  - {name: n4, team: web, env: prod, place: sw6}
+  - {name: n5, team: shop, env: prod, place: sw4}
+  - {name: n6, team: shop, env: prod, place: sw8}
+  - {name: n7, team: web, env: prod, place: sw5}
+  - {name: n8, team: shop, env: test, place: sw6}
+  - {name: n9, team: web, env: prod, place: sw3}
+  - {name: n10, team: shop, env: prod, place: sw1}
+  - {name: n11, team: db, env: prod, place: sw1}
+  - {name: n12, team: shop, env: prod, place: sw1}
+  - {name: site6, team: web, env: prod, place: nowhere}
+  - {name: site5, team: web, env: prod, place: nowhere}
+  - {name: site4, team: web, env: prod, place: nowhere}
+  - {name: site3, team: shop, env: prod, place: nowhere}
+  - {name: site2, team: web, env: prod, place: nowhere}
+  - {name: site1, team: web, env: prod, place: nowhere}
+  quorum: []
+  rows:
+  - {labels: [{label: env, values: [test]}], receivers: [], steps: [], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [db]}], receivers: [db-chat], steps: [{to: [db-chat], after: 600, every: 600}], groupWait: 30, continues: true, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [db]}], receivers: [noc, db-oncall], steps: [{to: [noc], after: 2220, every: 2220}], groupWait: 30, delay: 180, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [shop]}], receivers: [shop-chat, shop-pager], steps: [{to: [shop-oncall], after: 240}, {to: [shop-oncall, shop-lead], after: 780, every: 1080}], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [web]}], receivers: [web-chat], steps: [], groupWait: 30, continues: true, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [web]}], severity: critical, receivers: [web-oncall], steps: [{to: [web-oncall], after: 300}], groupWait: 30, delay: 180, groupBy: none, unless: []}
+  windows: []
+  handover: 4020
+events:
+- DependsOn: {span: 03:00:00, node: n1, upstream: [n2]}
+- DependsOn: {span: 03:00:00, node: n3, upstream: [n3, n2]}
+- ContactMethod: {span: 03:00:00, receiver: db-a-phone, every: 600}
+- ContactMethod: {span: 03:00:00, receiver: db-a-call, onlyCritical: true}
+- QuietHours: {span: 03:00:00-03:56:00, person: db-a}
+- ContactMethod: {span: 03:00:00, receiver: db-b-phone, every: 480}
+- QuietHours: {span: 03:00:00-03:41:00, person: db-b}
+- ContactMethod: {span: 03:00:00, receiver: db-lead-phone, every: 480}
+- ContactMethod: {span: 03:00:00, receiver: db-lead-call, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: shop-a-phone, every: 420}
+- ContactMethod: {span: 03:00:00, receiver: shop-a-call, every: 480}
+- ContactMethod: {span: 03:00:00, receiver: shop-a-ownpager}
+- QuietHours: {span: 03:00:00-03:21:00, person: shop-a}
+- ContactMethod: {span: 03:00:00, receiver: shop-b-phone, every: 720}
+- ContactMethod: {span: 03:00:00, receiver: shop-b-call, after: 180, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: shop-lead-phone, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: shop-lead-ownpager, onlyCritical: true}
+- QuietHours: {span: 03:00:00-03:21:00, person: shop-lead}
+- ContactMethod: {span: 03:00:00, receiver: web-a-phone, every: 300}
+- ContactMethod: {span: 03:00:00, receiver: web-a-call, every: 720}
+- ContactMethod: {span: 03:00:00, receiver: web-b-phone}
+- ContactMethod: {span: 03:00:00, receiver: web-b-ownpager, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: web-lead-phone, every: 240}
+- ContactMethod: {span: 03:00:00, receiver: web-lead-ownpager, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: ops-a-phone, every: 660, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: ops-a-call, after: 300, every: 360}
+- ContactMethod: {span: 03:00:00, receiver: ops-a-ownpager, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: ops-b-phone, every: 600}
+- ContactMethod: {span: 03:00:00, receiver: manager-phone, every: 360}
+- ContactMethod: {span: 03:00:00, receiver: manager-call, after: 60, every: 540}
+- QuietHours: {span: 03:00:00-03:26:00, person: manager}
+- DependsOn: {span: 03:00:00, node: site6, upstream: [n1]}
+- DependsOn: {span: 03:00:00, node: site5, upstream: [n1]}
+- DependsOn: {span: 03:00:00, node: site4, upstream: [n1]}
+- DependsOn: {span: 03:00:00, node: site3, upstream: [n1]}
+- DependsOn: {span: 03:00:00, node: site2, upstream: [n1]}
+- DependsOn: {span: 03:00:00, node: site1, upstream: [n1]}
+- QuietHours: {span: 03:10:00-03:35:00, person: shop-b}
+- Outage: {span: 03:10:08-03:15:53, nodes: [n12]}
+- QuietHours: {span: 03:11:00-03:50:00, person: web-b}
+- Firing: {span: 03:12:58-03:16:23, name: QueueStuck, node: n12, labels: {instance: n12:8052, job: service-8052, severity: critical, team: db}}
+- QuietHours: {span: 03:13:00-03:56:00, person: web-a}
+- Firing: {span: 03:13:21-03:22:53, name: HighErrorRate, node: n12, labels: {instance: n12:8005, job: service-8005, severity: critical, team: db}}
+- Outage: {span: 03:14:30-03:16:34, nodes: [site6, site5, site4, site3, site2, site1, n2, n3]}
+- LayerFault: {span: 03:31:24-03:56:55, node: n2, layer: DATABASE}
+- LayerFault: {span: 03:31:40-04:05:31, node: n2, layer: PROXY}
+- LayerFault: {span: 03:32:16-03:55:58, node: n4, layer: CACHE}
+- LayerFault: {span: 03:32:33-03:55:50, node: n4, layer: PROBE}
+- LayerFault: {span: 03:32:39-03:56:10, node: n2, layer: PROBE}
+- LayerFault: {span: 03:33:05-03:58:02, node: n2, layer: DISK}
+- LayerFault: {span: 03:33:09-03:56:14, node: n1, layer: PROBE}
+- Answer: {span: 03:33:32, choice: 43, lasts: 240}
+- Chosen: {span: 03:33:32, receiver: web-chat, alert: "redis_down n4/redis_up{env=prod, instance=n4:9100, job=node, switch=sw6}"}
+- LayerFault: {span: 03:38:10-03:56:12, node: n2, layer: CACHE}
+- Outage: {span: 03:40:00-03:47:06, nodes: [n12, n1, n8, n5, n11]}
+- Firing: {span: 03:40:48-03:47:36, name: QueueStuck, node: n1, labels: {instance: n1:8053, job: service-8053, severity: warning, team: shop}}
+- Firing: {span: 03:41:25-03:54:06, name: HighErrorRate, node: n8, labels: {instance: n8:8001, job: service-8001, severity: critical, team: db}}
+- Firing: {span: 03:41:39-03:47:36, name: QueueStuck, node: n1, labels: {instance: n1:8054, job: service-8054, severity: critical, team: shop}}
+- Outage: {span: 03:43:00-03:59:00, nodes: [n10]}
+- Answer: {span: 03:44:08, choice: 992}
+- Chosen: {span: 03:44:08, receiver: pagerduty, alert: "nodes_unreachable switch sw1"}
+- Firing: {span: 03:45:02-03:59:30, name: QueueStuck, node: n10, labels: {instance: n10:8056, job: service-8056, severity: warning, team: web}}
+- Press: {span: 03:46:59, choice: 37}
+- Chosen: {span: 03:46:59, receiver: db-chat, alert: "postgresql_down n2/pg_up{env=prod, instance=n2:9100, job=node, switch=sw6}"}
+- Firing: {span: 03:47:12-03:59:30, name: QueueStuck, node: n10, labels: {instance: n10:8055, job: service-8055, severity: warning, team: web}}
+- Answer: {span: 03:50:18, choice: 364}
+- Answer: {span: 03:50:18, choice: 61}
+- Chosen: {span: 03:50:18, receiver: web-chat, alert: "redis_down n4/redis_up{env=prod, instance=n4:9100, job=node, switch=sw6}"}
+- Chosen: {span: 03:50:18, receiver: db-a-call, alert: "redis_down n2/redis_up{env=prod, instance=n2:9100, job=node, switch=sw6}"}
+- Takeover: {span: 03:57:01-04:55:01, rota: web-oncall, person: ops-a}
