@@ -50,7 +50,7 @@ public enum Feature {
     /** An earlier release takes the response to one for that to a test message, and does not record it. */
     TEST_PAGES(31, "test pages"),
     /** All that rules, tables and scenarios can say. Raise its version in each release that adds to that. */
-    RULE_LANGUAGE(31, "the rules of this release");
+    RULE_LANGUAGE(32, "the rules of this release");
 
     private final int schema;
     private final String words;

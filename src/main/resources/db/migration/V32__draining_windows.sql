@@ -1,0 +1,2 @@
+-- No table changes. From this version on, rules may mark a window as draining and give the layer of a likely cause, which earlier
+-- releases cannot compile. Members tell by this version who understands such rules.
