@@ -27,3 +27,14 @@ cases:
     send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 84, labels: {mount: data}, ttl: 1h}
   - at: 10m
     expect: {alerts: [], notifications: []}
+- name: a forecast that has paged stands for the usage
+  timeline:
+  - at: 0s
+    send: {type: system_alert, node: n1, alert_type: disk_full, severity: critical, message: "full in 4 minutes", ttl: 1h}
+  - {at: 1m, expect: {alerts: [{alert_type: disk_full, state: firing}]}}
+  - at: 1m
+    send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 96, ttl: 1h}
+  - at: 4m
+    expect:
+      alerts: [{alert_type: disk_usage, severity: critical, not_told: consequence of disk_full n1}]
+      notifications: []
