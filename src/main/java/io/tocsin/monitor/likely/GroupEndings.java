@@ -111,7 +111,7 @@ public final class GroupEndings implements AlertFollower {
                 .flatMap(some -> some)
                 .filter(one -> one.alert().severity() == Severity.CRITICAL
                         && (one.phase().mayNotify()
-                                || staysQuietAfterItsSilence(one.alert())
+                                || staysQuietWhenReleased(one.alert(), life.alert())
                                 || failsByItself(one.alert(), life.alert()))
                         && !one.tracking().isNormal())
                 .distinct()
@@ -138,8 +138,10 @@ public final class GroupEndings implements AlertFollower {
         return life.with(life.link().endingWith(waits ? text + ". You are notified again if that lasts" : text));
     }
 
-    private static boolean staysQuietAfterItsSilence(Alert held) {
-        return held.acknowledged() && !held.suppression().isByAlert();
+    /** An acknowledged alert gets no new message after its silence, or after a cause that holds back the ended one too. */
+    private static boolean staysQuietWhenReleased(Alert held, Alert ended) {
+        return held.acknowledged()
+                && (!held.suppression().isByAlert() || Suppression.isConsequence(ended) && !held.stale());
     }
 
     /** What failed before its servers were lost, and does so after their return, pages again, but hours may send that to other people. */
