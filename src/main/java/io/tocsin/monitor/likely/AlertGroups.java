@@ -1,5 +1,6 @@
 package io.tocsin.monitor.likely;
 
+import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.model.Alert;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Cause;
@@ -149,7 +150,7 @@ public final class AlertGroups {
         if (leader != null) {
             join(life, leader, false, trigger, now);
             stopWaiting(alerts.life(life.alert().id()), now);
-        } else if (!outlastsCause && life.alert().acknowledged()) {
+        } else if (!outlastsCause && (life.alert().acknowledged() || present == null && isStillUnannounced(life))) {
             store(alone(life, false));
         } else if (outlastsCause
                 || leaders.isOver(present, life, now)
@@ -167,6 +168,16 @@ public final class AlertGroups {
                     trigger,
                     now);
         }
+    }
+
+    /** A leader that ends within the delay of its row has paged nobody, so its follower waits only for its own delay. */
+    private static boolean isStillUnannounced(Life follower) {
+        Tracking tracking = follower.tracking();
+        return tracking.schedule().delayEnd() != null
+                && tracking.schedule().rows().stream()
+                        .flatMap(row -> row.names().stream())
+                        .noneMatch(tracking.group().awaitedBy()::contains)
+                && tracking.heard().stream().allMatch(RowRouting.LOG::equals);
     }
 
     private void waitOrRelease(Life life, Cause trigger, Instant now) {
