@@ -147,7 +147,9 @@ public final class MessageGroups {
             batches.put(key, new Batch(now, within, now.plus(within), false), now);
             return one;
         }
-        Instant due = before.due.isAfter(now) ? before.due : now.plus(within);
+        // a row with a longer group_wait may have begun the batch
+        Instant latest = now.plus(within);
+        Instant due = before.due.isAfter(now) && before.due.isBefore(latest) ? before.due : latest;
         batches.put(key, new Batch(now, within, due, true), now);
         return notBefore(one, due);
     }
