@@ -22,10 +22,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Sets Tocsin up for the {@link RealSite} with {@code add} alone, and records that site in each of its states. It needs root. */
-@EnabledIfSystemProperty(named = "user.name", matches = "root")
 class SiteDrill extends Drill {
     /** Series that no rule reads in these states, and that would only slow the replay down. */
     private static final String UNREAD =
@@ -36,7 +35,8 @@ class SiteDrill extends Drill {
 
     @Test
     void record() throws Exception {
-        Vertx vertx = Vertx.vertx();
+        assumeTrue(System.getProperty("user.name").equals("root"), "port 443 needs root");
+Vertx vertx = Vertx.vertx();
         Connector connector = new Connector(
                 vertx, "drill", ProxySettings.NONE, name -> InetAddress.getAllByName(RealSite.address("lb")));
         String programs = lab.versions(
