@@ -348,3 +348,18 @@ cases:
   - {at: 1m5s, expect: {delivered: [{receiver: log}, {receiver: slack, alert_type: component_unhealthy, quiet: true}]}}
   - {at: 2m, restart: true}
   - {at: 3m, expect: {delivered: []}}
+- name: a cause that fires after its site has escalated does not ring
+  oncall:
+    people: {ann: {phone: "+15555550100", ways: [sms, call]}}
+    rotas: {oncall: {people: [ann], every: 7d, handover: "09:00", from: 2026-01-01}}
+  defaults: 4
+  timeline:
+  - at: 0s
+    send: {type: component_health, node: n1, component: site, status: unhealthy, details: {check: site}, ttl: 1h}
+  - at: 1m50s
+    send: {type: metric, node: n1, name: pg_waiting_queries, value: 20, labels: {lock: relation, datname: shop}, ttl: 1h}
+  - {at: 6m, expect: {alerts: [{alert_type: component_unhealthy}, {alert_type: postgresql_lock_waits, severity: warning}]}}
+  - at: 8m
+    expect:
+      alerts: [{alert_type: postgresql_lock_waits, severity: critical}]
+      delivered: []

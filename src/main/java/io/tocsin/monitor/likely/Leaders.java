@@ -144,8 +144,14 @@ public final class Leaders {
         return links.consequences(cause).stream()
                 .filter(one -> !agenda.isFresh(one)
                         && routes.notifiesSomebody(one)
-                        && (routes.includes(cause, one)
-                                || LikelyLinks.echoes(cause, one) && routes.includes(one, cause)));
+                        && (routes.includes(cause, one) || isAhead(one, cause)));
+    }
+
+    /** A site may reach more people than its cause would because it has escalated already, or because the errors of its proxy only warn. */
+    private boolean isAhead(Life consequence, Life cause) {
+        return (LikelyLinks.echoes(cause, consequence)
+                        || consequence.alert().level() > 0 && !isLessSevere(cause, consequence))
+                && routes.includes(consequence, cause);
     }
 
     /** An alert, its certain causes, and the leader of the last of them. Empty if that one waits after a repair, and so has none. */
