@@ -31,12 +31,18 @@ class OneDiskTest extends TeamsFixture {
                 now -> List.of(disk("/var", from + (to - from) * (now - begin) / (minutes * 60)), disk("/home", home)));
     }
 
+    /** A site's own hold applies however little time is left, so the usage pages first. */
+    private void holdTheSlope() throws Exception {
+        String table = "alert,severity,node,labels,limit,hold,becomes\ndisk_full,critical,n1,,,5m,\n";
+        fixture.reload(0, rules().withExceptions(Map.of("site/exceptions.csv", table)));
+    }
+
     @Test
     void diskThatFillsAndIsCleanedIsOneAlertForItsTeam() throws Exception {
         fill(20, 42, 42, 10);
         fill(4, 42, 98, 10);
         fill(4, 98, 99, 10);
-        assertThat(fixture.alert("disk_full").message()).startsWith("/var at ");
+        assertThat(fixture.alert("disk_full").message()).startsWith("/var is filling up");
         assertThat(fixture.alert("disk_full").labels())
                 .containsEntry("mount", "/var")
                 .containsEntry("team", "db");
@@ -51,13 +57,31 @@ class OneDiskTest extends TeamsFixture {
     }
 
     @Test
-    void slopeOfTheTimeBeforeTheCleaningIsNotNotified() {
+    void slopeOfTheTimeBeforeTheCleaningIsNotNotified() throws Exception {
+        holdTheSlope();
         fill(20, 42, 42, 10);
         fill(3, 42, 86, 10);
         fill(5, 86, 99, 10);
         fill(20, 84, 84, 10);
         assertThat(fixture.kinds("disk_full")).contains("FIRED", "RESOLVED");
         assertThat(messages()).containsOnly("db-chat disk_usage", "db-chat end of disk_usage");
+    }
+
+    @Test
+    void slopeThatPagesBeforeTheUsageIsCriticalStandsForIt() {
+        fill(20, 42, 42, 10);
+        fill(3, 42, 86, 10);
+        fill(5, 86, 99, 10);
+        assertThat(fixture.alert("disk_usage").severity()).isEqualTo(Severity.CRITICAL);
+        assertThat(fixture.alert("disk_usage").suppression().id())
+                .isEqualTo(fixture.alert("disk_full").id());
+        fill(20, 84, 84, 10);
+        assertThat(messages())
+                .containsExactly(
+                        "db-chat disk_usage",
+                        "db-chat disk_full",
+                        "db-chat end of disk_usage",
+                        "db-chat end of disk_full");
     }
 
     @Test
@@ -120,7 +144,8 @@ class OneDiskTest extends TeamsFixture {
     }
 
     @Test
-    void restartAfterTheCleaningDoesNotEndTheWaitForTheSlope() {
+    void restartAfterTheCleaningDoesNotEndTheWaitForTheSlope() throws Exception {
+        holdTheSlope();
         fill(20, 42, 42, 10);
         fill(3, 42, 86, 10);
         fill(5, 86, 99, 10);
