@@ -225,7 +225,10 @@ public final class NotificationText {
             lines.addAll(EffectsText.lines(alert));
         }
         if (over) {
-            lines.add(sentence(DetailText.ending(alert.resolution()) + valueAtEnd(alert)));
+            // "Back to normal" would contradict "Not back yet"
+            if (afterword(alert).isEmpty() || alert.hasEndedUnconfirmed()) {
+                lines.add(sentence(DetailText.ending(alert.resolution()) + valueAtEnd(alert)));
+            }
             afterword(alert).ifPresent(lines::add);
         } else if (notification.change() != ChangeKind.ACKNOWLEDGED) {
             lines.add(sentence(Text.cut(readableDetail(notification), MESSAGE)));
