@@ -210,7 +210,7 @@ class RulesUpdateCommandTest {
         Files.copy(Path.of("rules/nginx/nginx.scenario.yaml"), nginx.resolveSibling("nginx.scenario.yaml"));
 
         assertThat(refused(0, "rules", "update").out())
-                .contains("In doubt:\n    the row nginx_restarting (warning)\n")
+                .contains("In doubt:\n    the row nginx_down (critical)\n    the row nginx_restarting (warning)\n")
                 .contains("--base " + nginx + "=9ca00f9b", "--base " + nginx + "=bcbc7798");
         assertThat(refused(2, "rules", "update", "--base", nginx + "=2a1ed35").err())
                 .contains("expected one of", "9ca00f9b");
