@@ -1,6 +1,7 @@
 package io.tocsin.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tocsin.Main;
 import io.tocsin.collect.probe.ProbeSettings;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Sets Tocsin up for the {@link RealSite} with {@code add} alone, and records that site in each of its states. It needs root. */
 class SiteDrill extends Drill {
@@ -36,7 +36,7 @@ class SiteDrill extends Drill {
     @Test
     void record() throws Exception {
         assumeTrue(System.getProperty("user.name").equals("root"), "port 443 needs root");
-Vertx vertx = Vertx.vertx();
+        Vertx vertx = Vertx.vertx();
         Connector connector = new Connector(
                 vertx, "drill", ProxySettings.NONE, name -> InetAddress.getAllByName(RealSite.address("lb")));
         String programs = lab.versions(
