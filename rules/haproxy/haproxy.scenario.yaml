@@ -71,3 +71,14 @@ cases:
   timeline:
   - {at: 8m30s, expect: {alerts: [{alert_type: haproxy_http_errors, state: firing, severity: critical, level: 0}]}}
   - {at: 14m, expect: {delivered: [{receiver: log, change: escalated}, {receiver: slack, change: escalated}]}}
+- name: a reminder that falls due in a pause comes with the next burst
+  oncall:
+    people: {ann: {phone: "+15555550100", ways: [sms every 2m]}}
+    rotas: {oncall: {people: [ann], every: 7d, handover: "09:00", from: 2026-01-01}}
+  defaults: 4
+  interval: 15s
+  series:
+    haproxy_backend_errors_percent{node=n1, proxy=shop}: 0x11 100 100 0 0 100 100 0 0 100 100 0 0 100 100 0 0 100 100 0 0 100 100 0 0 100 100 0 0 100 100 0 0 100 100 0 0
+  timeline:
+  - {at: 9m, expect: {alerts: [{alert_type: haproxy_http_errors, state: firing, severity: critical}]}}
+  - {at: 11m, expect: {delivered: [{receiver: ann/sms}]}}

@@ -326,7 +326,7 @@ public final class AlertNotifications implements AlertFollower {
         sharedIncidents.changed(before, after);
     }
 
-    /** Notes that the problem of an alert that flaps is back, so that the reminders which have waited for it are due. */
+    /** Notes that the problem of an alert that flaps or was draining is back, so that the reminders which have waited for it are due. */
     @Override
     public void returned(Life life) {
         reminders.planned(life);

@@ -19,7 +19,7 @@ public interface AlertFollower {
      */
     default void replaced(Life before, Life after) {}
 
-    /** The problem of an alert that flaps is back. */
+    /** The problem of an alert that flaps or was draining is back. */
     default void returned(Life life) {}
 
     /** An open alert goes on under another key. */

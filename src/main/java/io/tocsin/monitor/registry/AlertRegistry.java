@@ -507,7 +507,8 @@ public final class AlertRegistry {
             if (!changed.transitions().isEmpty() || isBack) {
                 shown.show(alert);
             }
-            if (isBack && life.phase().flaps()) {
+            // bursts may have the rhythm in which a held reminder is looked at, and would then never meet it
+            if (isBack && (life.phase().flaps() || before.tracking().clearSince() == null)) {
                 followers.forEach(follower -> follower.returned(changed.life()));
             }
             if (alert.state() != AlertState.PENDING) {
