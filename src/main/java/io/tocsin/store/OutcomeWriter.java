@@ -93,7 +93,9 @@ final class OutcomeWriter {
     private static final Duration MAX_DELAY = Duration.ofMinutes(5);
 
     private static final String DUE_NOW = """
-            UPDATE notification SET next_attempt_at = ?
+            UPDATE notification
+            SET next_attempt_at = ? + CASE WHEN tried = 0 AND next_attempt_at > created_at THEN next_attempt_at - created_at ELSE 0 END,
+                created_at = CASE WHEN tried = 0 AND next_attempt_at > created_at THEN ? ELSE created_at END
             WHERE receiver = ? AND state = 'pending' AND superseded_by IS NULL AND next_attempt_at > ?
               AND CASE WHEN tried = 0 THEN created_at > ? ELSE next_attempt_at > ? END AND NOT (change_kind = 'resolved' AND is_first = 1)""";
 
@@ -279,11 +281,13 @@ final class OutcomeWriter {
 
     /**
      * Makes the waiting notifications of a receiver due that were written by a clock ahead of the present one, as after it
-     * was set back. The ends of alerts that the receiver was not notified of wait for the end of a maintenance.
+     * was set back. One with a planned delay counts as created now, so "call after 5m" still waits for five minutes.
+     * The ends of alerts that the receiver was not notified of wait for the end of a maintenance.
      */
     static int makeDue(Connection connection, String receiver, Instant now) throws SQLException {
         Long at = MicrosColumn.of(now);
-        return StatementBatch.update(connection, DUE_NOW, at, receiver, at, at, MicrosColumn.of(now.plus(MAX_DELAY)));
+        return StatementBatch.update(
+                connection, DUE_NOW, at, at, receiver, at, at, MicrosColumn.of(now.plus(MAX_DELAY)));
     }
 
     /** Makes notifications that were given up wait again. */

@@ -355,6 +355,27 @@ abstract class OutboxContract {
     }
 
     @Test
+    void delayThatWasPlannedByAClockAheadLastsThroughTwoTakeovers() {
+        Notification delayed = new Notification(
+                n1(2, AlertState.FIRING).alert(),
+                "slack",
+                ChangeKind.FIRED,
+                "detail",
+                true,
+                at(600),
+                NotificationState.PENDING,
+                null,
+                at(900),
+                List.of());
+        notify(n1(2, AlertState.FIRING), ChangeKind.FIRED, at(0), "log");
+        done(store.commit(SampleTransactions.of("main", epoch, List.of(), List.of(delayed))));
+        done(store.outbox().acquire("slack"));
+        done(store.outbox().acquire("slack"));
+        assertThat(due("slack", 299)).isEmpty();
+        assertThat(due("slack", 300)).hasSize(1);
+    }
+
+    @Test
     void notificationThatWaitsForAnAcknowledgementWaitsOnAfterATakeover() {
         notify(n1(2, AlertState.FIRING), ChangeKind.FIRED, at(600), "slack");
         done(store.outbox().acquire("slack"));
