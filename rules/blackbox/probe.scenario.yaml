@@ -48,3 +48,18 @@ cases:
   timeline:
   - {at: 2m, expect: {alerts: [{alert_type: blackbox_probe_failed, state: firing, severity: critical}]}}
   - {at: 25m, expect: {alerts: []}}
+- name: a site that is down for 20 seconds in every 80 pages once, until it is repaired
+  interval: 10s
+  series:
+    probe_success{node=shop}: 1x59 0 0 1x5 0 0 1x5 0 0 1x5 0 0 1x5 0 0 1x5 0 0 1x5 0 0 1x5 0 0 1x5 0 0 1x5 0 0 1x5 1x120
+  timeline:
+  - {at: 15m, expect: {alerts: []}}
+  - {at: 16m, expect: {alerts: [{alert_type: blackbox_probe_failed, state: firing, severity: critical}]}}
+  - {at: 23m, expect: {alerts: []}}
+  - {at: 42m, expect: {alerts: [{alert_type: blackbox_probe_failed, state: resolved}]}}
+- name: a link that loses every fourth probe only warns
+  interval: 10s
+  series:
+    probe_success{node=shop}: 1x59 0 1x2 0 1x2 0 1x2 0 1x2 0 1x2 0 1x2 0 1x2 0 1x2 0 1x2 0 1x2 0 1x2 0 1x2 0 1x2 0 1x2 0 1x2 0 1x2 1
+  timeline:
+  - {at: 20m, expect: {alerts: [{alert_type: blackbox_probe_failed, state: firing, severity: warning}]}}
