@@ -1,6 +1,5 @@
 package io.tocsin.evaluate;
 
-import io.tocsin.evaluate.parse.KeepingRules;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Text;
@@ -56,9 +55,8 @@ public final class RuleFinder {
 
     /** Leaves out the rules that Tocsin has made of others, unless there are only such. */
     private static List<RuleInfo> preferWritten(List<RuleInfo> found) {
-        List<RuleInfo> written = found.stream()
-                .filter(rule -> KeepingRules.sourceOf(rule) == null)
-                .toList();
+        List<RuleInfo> written =
+                found.stream().filter(rule -> rule.madeOf() == null).toList();
         return written.isEmpty() ? found : written;
     }
 

@@ -31,6 +31,8 @@ public record Circumstance(Kind kind, String phrase, String value) {
         OUTLASTED_PAUSE,
         /** The alert causes alerts of the receiver's team. */
         AFFECTS_TEAM,
+        /** The person is notified in place of another. The value is the reason in few words, such as {@code ann cannot be reached}. */
+        STANDS_IN,
         /** The alert has begun to flap. */
         FLAPS,
         /** The phrase explains why Tocsin notifies now, and says nothing about the fault. */
@@ -45,6 +47,11 @@ public record Circumstance(Kind kind, String phrase, String value) {
     /** One of the kind {@link Kind#MECHANICS}. */
     public static Circumstance mechanics(String phrase) {
         return new Circumstance(Kind.MECHANICS, phrase, "");
+    }
+
+    /** One of the kind {@link Kind#STANDS_IN}. */
+    public static Circumstance standsIn(String reason) {
+        return new Circumstance(Kind.STANDS_IN, "", reason);
     }
 
     /** One of the kind {@link Kind#WITHDRAWN_AT}. */

@@ -18,6 +18,8 @@ public final class EarlierTexts {
     private static final Pattern RELEASED = Pattern.compile("(.+?) (?:(is over; the alert still stands)"
             + "|(is over; the alert is unconfirmed: no reading has arrived since)"
             + "|no longer (?:explains|matches) the alert|has not fired so far)");
+    private static final Pattern STAND_IN =
+            Pattern.compile("(?:^|; )(\\S++ (?:cannot be reached|is on call now, in place of [^\\s;]++))");
     private static final Pattern PAUSE = Pattern.compile("silence by .*|maintenance .*|flapping");
     private static final Pattern POSTED = Pattern.compile("posted (\\S+) (\\S+)");
     private static final Pattern ADDRESSES =
@@ -81,6 +83,10 @@ public final class EarlierTexts {
     static List<Circumstance> circumstances(ChangeKind change, String detail, Alert notified) {
         if (change == null || detail == null) {
             return List.of();
+        }
+        Matcher standIn = STAND_IN.matcher(detail);
+        if (notified != null && (change == ChangeKind.FIRED || change == ChangeKind.ESCALATED) && standIn.find()) {
+            return List.of(Circumstance.standsIn(standIn.group(1)));
         }
         return switch (change) {
             case ACKNOWLEDGED -> notified == null ? List.of() : ofAcknowledgement(detail, notified.ack());

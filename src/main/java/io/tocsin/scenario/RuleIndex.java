@@ -44,7 +44,7 @@ final class RuleIndex {
                     continue;
                 }
                 String drl = set.drl(rule.ref().name());
-                rightSides.put(new RuleInfo(rule.ref(), rule.family(), rule.doc(), drl), RightSide.of(drl));
+                rightSides.put(rule.withText(drl), RightSide.of(drl));
             }
         }
         return rightSides;

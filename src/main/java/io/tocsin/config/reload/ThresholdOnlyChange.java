@@ -60,8 +60,7 @@ final class ThresholdOnlyChange {
         Function<RuleInfo, String> numbers = oncePerRule(ThresholdOnlyChange::withNumbers);
         shapesBefore = byStem(before, shape);
         shapes = byStem(after, rule -> shape.apply(rule) + (isEnabledAgain(rule, before) ? " enabled" : ""));
-        Function<RuleInfo, String> ownShape = rule ->
-                shape.apply(new RuleInfo(rule.ref(), rule.family(), rule.doc(), FactGraph.ownText(rule.text())));
+        Function<RuleInfo, String> ownShape = rule -> shape.apply(rule.withText(FactGraph.ownText(rule.text())));
         ownShapesBefore = byStem(before, ownShape);
         ownShapes = byStem(after, rule -> ownShape.apply(rule) + (isEnabledAgain(rule, before) ? " enabled" : ""));
         Map<String, List<String>> numbersBefore = byStem(before, numbers);

@@ -1,6 +1,5 @@
 package io.tocsin.evaluate.checks;
 
-import io.tocsin.evaluate.parse.KeepingRules;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.parse.RuleProblem;
@@ -31,7 +30,7 @@ public final class CommentCheck {
 
     /** What is wrong with the comment of a rule; empty if nothing is. */
     public static List<RuleProblem> problems(RuleOutline rule) {
-        if (rule.concludesOnlyFacts() || KeepingRules.sourceOf(rule.info()) != null) {
+        if (rule.concludesOnlyFacts() || rule.info().madeOf() != null) {
             return List.of();
         }
         CommentCheck check = new CommentCheck(rule);

@@ -4,7 +4,6 @@ import io.tocsin.evaluate.parse.Alternatives;
 import io.tocsin.evaluate.parse.DeclaredTypes;
 import io.tocsin.evaluate.parse.DrlText;
 import io.tocsin.evaluate.parse.FactTypes;
-import io.tocsin.evaluate.parse.KeepingRules;
 import io.tocsin.evaluate.parse.LabelComparisons;
 import io.tocsin.evaluate.parse.LimitMarks;
 import io.tocsin.evaluate.parse.RuleProblem;
@@ -66,7 +65,7 @@ public final class CompileErrors {
         Set<String> names = rules.keySet().stream().map(one -> one.ref().name()).collect(Collectors.toSet());
         rules.forEach((rule, own) -> {
             // a rule that Tocsin has made would repeat the errors of the one that it is made of
-            if (!names.contains(KeepingRules.sourceOf(rule))) {
+            if (!names.contains(rule.madeOf())) {
                 located.add(rule, own);
             }
         });
@@ -378,7 +377,7 @@ public final class CompileErrors {
 
         private RuleProblem problem(int offset, String what, String hint) {
             RuleProblem inRule = drl.problem(Math.max(0, offset), what, hint);
-            if (KeepingRules.sourceOf(rule) != null) {
+            if (rule.madeOf() != null) {
                 return RuleProblem.error(inRule.file(), rule.ref().line(), 1, what, hint);
             }
             int line = rule.ref().line() + inRule.line() - 1;

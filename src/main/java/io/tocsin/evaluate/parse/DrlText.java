@@ -44,8 +44,9 @@ public final class DrlText {
      * The place in the file that an appended line stands for.
      *
      * @param shift how many columns further to the right its code stands there
+     * @param rule the name of the rule that it is made of
      */
-    record Origin(int line, int shift) {}
+    record Origin(int line, int shift, String rule) {}
 
     public DrlText(String file, String text) {
         this(file, text, List.of());
@@ -109,9 +110,14 @@ public final class DrlText {
         return originOf(line).line();
     }
 
+    /** The name of the rule that an {@linkplain #appended appended} line is made of; null for any other line. */
+    String madeOf(int line) {
+        return originOf(line).rule();
+    }
+
     private Origin originOf(int line) {
         int index = line - 1 - (lineStarts.length - origins.size());
-        return index < 0 ? new Origin(line, 0) : origins.get(Math.min(index, origins.size() - 1));
+        return index < 0 ? new Origin(line, 0, null) : origins.get(Math.min(index, origins.size() - 1));
     }
 
     private static int[] lineStarts(String text) {

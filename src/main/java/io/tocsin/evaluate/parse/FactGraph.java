@@ -117,7 +117,7 @@ public final class FactGraph {
         Stream<String> rules =
                 behind(own.ref().name()).stream().map(one -> one.info().text());
         String text = Stream.concat(declarations, rules).collect(Collectors.joining("\n\n", own.text() + BEHIND, ""));
-        return new RuleInfo(own.ref(), own.family(), own.doc(), text);
+        return own.withText(text);
     }
 
     /** The text of a rule and its functions, without the rules that it builds on. */

@@ -38,7 +38,6 @@ public final class KeepingRules {
 
     private static final Pattern TITLE =
             Pattern.compile("rule\\s*+(?:\"((?:[^\"\\\\\\n]|\\\\.)*+)\"|'([^'\"\\n]*+)'|([\\w$]++))");
-    private static final Pattern NAME = Pattern.compile("(.*) \\((?:stays|clear)(?: \\d++)?\\)");
 
     /** The start of the first argument of {@code staysWhile}: a variable, the type, and a bracket or {@code .class}. */
     private static final Pattern FACT =
@@ -65,6 +64,9 @@ public final class KeepingRules {
     private final List<RuleProblem> problems;
     private final StringBuilder appended = new StringBuilder();
 
+    /** The name of the rule for which lines are being appended. */
+    private String source;
+
     /** For each appended line, the line of the file that it stands for. */
     private final List<DrlText.Origin> origins = new ArrayList<>();
 
@@ -88,15 +90,9 @@ public final class KeepingRules {
         return rules.origins.isEmpty() ? file : file.appended(rules.appended.toString(), rules.origins);
     }
 
-    /** The name of the rule that Tocsin has made a rule of; null if a person has written it. */
-    public static String sourceOf(RuleInfo rule) {
-        Matcher name = NAME.matcher(rule.ref().name());
-        return name.matches() && rule.text().contains(ALERT) ? name.group(1) : null;
-    }
-
     /** Whether Tocsin has made a rule to keep the alerts of a type open. */
     public static boolean keeps(RuleInfo rule, String alertType) {
-        return sourceOf(rule) != null
+        return rule.madeOf() != null
                 && FactGraph.ownText(rule.text()).contains(ALERT + "alertType == \"" + alertType + "\"");
     }
 
@@ -373,6 +369,7 @@ public final class KeepingRules {
     }
 
     private void begin(Ending ending, String name) {
+        source = ending.title.replaceAll("\\\\(.)", "$1");
         RightSide.Call runbook = ending.finding.first(".runbook");
         String named = runbook == null ? null : runbook.argument(0).literal();
         String comment = "/** Keeps the alert open, as its finding asks. Runbook: "
@@ -384,7 +381,7 @@ public final class KeepingRules {
     private void add(String lines, int origin) {
         for (String line : lines.split("\n", -1)) {
             appended.append('\n').append(line);
-            origins.add(new DrlText.Origin(origin, 0));
+            origins.add(new DrlText.Origin(origin, 0, source));
         }
     }
 
@@ -395,7 +392,7 @@ public final class KeepingRules {
         for (String one : (before + code).split("\n", -1)) {
             if (!one.isBlank()) {
                 appended.append('\n').append(one.stripTrailing());
-                origins.add(new DrlText.Origin(line, shift));
+                origins.add(new DrlText.Origin(line, shift, source));
             }
             line++;
             shift = 0;

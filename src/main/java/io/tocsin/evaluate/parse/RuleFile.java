@@ -121,7 +121,7 @@ public record RuleFile(
                             .map(function -> "\n\n" + function.written())
                             .collect(Collectors.joining());
             RuleRef ref = new RuleRef(rule.getName(), text.file(), text.origin(rule.getLine()));
-            return new RuleInfo(ref, family(text.file()), comment(from), body);
+            return new RuleInfo(ref, family(text.file()), comment(from), body, text.madeOf(rule.getLine()));
         }
 
         /** The text of the comment right above a rule, without its asterisks; empty if there is none. */

@@ -10,7 +10,6 @@ import io.tocsin.evaluate.checks.SelectionCheck;
 import io.tocsin.evaluate.checks.SurpriseCheck;
 import io.tocsin.evaluate.parse.DrlText;
 import io.tocsin.evaluate.parse.FactGraph;
-import io.tocsin.evaluate.parse.KeepingRules;
 import io.tocsin.evaluate.parse.LimitMarks;
 import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.parse.RuleFile;
@@ -214,7 +213,7 @@ public final class DrlFiles {
                 if (!RuleAttributes.isDisabled(rule.info())) {
                     raised.addAll(RaisedAlert.of(rule, marks));
                 }
-                boolean made = KeepingRules.sourceOf(rule.info()) != null;
+                boolean made = rule.info().madeOf() != null;
                 for (RuleProblem problem : RuleLint.problems(rule)) {
                     add(problem, problem.warning() ? reviewProblems : errors, made);
                 }

@@ -216,8 +216,10 @@ public final class Notices {
     }
 
     /** Adds a clause to the notice that a receiver has. */
-    void mention(String receiver, String clause) {
-        byReceiver.computeIfPresent(receiver, (any, notice) -> notice.adding(clause));
+    void mention(String receiver, Notice.News clause) {
+        byReceiver.computeIfPresent(receiver, (any, notice) -> notice.adding(clause.detail()));
+        clause.circumstances()
+                .forEach(fact -> byReceiver.computeIfPresent(receiver, (any, notice) -> notice.stating(fact)));
     }
 
     /** Whether a receiver has a notice that asks for an answer. */

@@ -2,6 +2,7 @@ package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.Life;
 import io.tocsin.model.Paging;
 import io.tocsin.model.Severity;
@@ -108,9 +109,9 @@ public final class StandIns {
             Instant due = withdraw(before, before + " is no longer on call");
             String detail = present + " is on call now, in place of " + before;
             if (due != null) {
-                standIn(audience, name, kind(audience), detail, due);
+                standIn(audience, name, new News(kind(audience), detail).stating(Circumstance.standsIn(detail)), due);
             } else if (audience.named(present).receivers().stream().anyMatch(notices::reminds)) {
-                standIn(audience, name, ChangeKind.FIRED, detail, now);
+                standIn(audience, name, new News(ChangeKind.FIRED, detail).stating(Circumstance.standsIn(detail)), now);
             }
         } else if (!life.tracking().isNormal()) {
             withdraw(before, before + " cannot be reached");
@@ -118,8 +119,7 @@ public final class StandIns {
             standIn(
                     audience,
                     name,
-                    ChangeKind.ESCALATED,
-                    back ? present + " can be reached again" : reason(before, present),
+                    back ? new News(ChangeKind.ESCALATED, present + " can be reached again") : reason(before, present),
                     now);
         }
     }
@@ -146,7 +146,7 @@ public final class StandIns {
     }
 
     /** Notifies the person who is behind a name now, unless the alert counts on that person already. */
-    private void standIn(Audience audience, String name, ChangeKind kind, String detail, Instant start) {
+    private void standIn(Audience audience, String name, News why, Instant start) {
         String present = recipients.person(name, audience.severity(), now);
         boolean known = audiences.stream()
                 .flatMap(one -> one.names().stream())
@@ -155,13 +155,13 @@ public final class StandIns {
         // those who were passed over are tried too, once
         names.removeIf(one -> audience.named(one).receivers().stream().anyMatch(notices.heard()::contains));
         people.put(name, present);
-        news.add(detail);
+        news.add(why.detail());
         if (!known) {
             names.add(present);
             Audience standIns = audience.named(names);
             for (String receiver : standIns.receivers()) {
                 additions.putIfAbsent(
-                        receiver, replacement(receiver, standIns, kind, detail).countingFrom(start));
+                        receiver, replacement(receiver, standIns, why).countingFrom(start));
             }
         }
     }
@@ -183,8 +183,8 @@ public final class StandIns {
         });
     }
 
-    private static Notice replacement(String receiver, Audience audience, ChangeKind kind, String detail) {
-        return new Notice(receiver, audience, new News(kind, detail), Occasion.REPLACEMENT);
+    private static Notice replacement(String receiver, Audience audience, News why) {
+        return new Notice(receiver, audience, why, Occasion.REPLACEMENT);
     }
 
     private ChangeKind kind(Audience audience) {
@@ -192,8 +192,10 @@ public final class StandIns {
         return level > 0 ? ChangeKind.ESCALATED : ChangeKind.FIRED;
     }
 
-    private String reason(String person, String standIn) {
-        return recipients.whyUnreachable(person) + (standIn == null ? "" : ", so " + standIn + " is notified instead");
+    private News reason(String person, String standIn) {
+        String detail =
+                recipients.whyUnreachable(person) + (standIn == null ? "" : ", so " + standIn + " is notified instead");
+        return new News(ChangeKind.ESCALATED, detail).stating(Circumstance.standsIn(person + " cannot be reached"));
     }
 
     /** One line for the history of the alert, which needs a new revision for the notifications; null if there are none to plan. */
@@ -219,10 +221,9 @@ public final class StandIns {
             for (String name : audience.names()) {
                 String present = recipients.leadsToReceiver(name, now) ? recipients.person(name, now) : null;
                 for (String person : missed(audience, name)) {
-                    String why = reason(person, present);
+                    News why = reason(person, present);
                     shared.forEach(receiver -> reports.putIfAbsent(
-                            new Paging.Report(receiver, person),
-                            replacement(receiver, audience, ChangeKind.ESCALATED, why)));
+                            new Paging.Report(receiver, person), replacement(receiver, audience, why)));
                 }
             }
         }
@@ -252,14 +253,14 @@ public final class StandIns {
         additions.values().forEach(notices::addPage);
         for (Notice report : reports.values()) {
             if (notices.asksForAnswer(report.receiver())) {
-                notices.mention(report.receiver(), report.news().detail());
+                notices.mention(report.receiver(), report.news());
             } else {
                 notices.addPage(report);
             }
         }
         // an end that is skipped supersedes all that waits for the receiver, as in Rerouting
-        withdrawn.forEach(
-                (receiver, why) -> notices.add(replacement(receiver, notices.audiences.own(), ChangeKind.RESOLVED, why)
+        withdrawn.forEach((receiver, why) ->
+                notices.add(replacement(receiver, notices.audiences.own(), new News(ChangeKind.RESOLVED, why))
                         .skipped(why)));
         notices.stopReminders(withdrawn::containsKey);
         Set<Paging.Report> reported = new HashSet<>(old.reported());

@@ -3,6 +3,7 @@ package io.tocsin.notify.phone;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertNames;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.EffectsText;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Text;
@@ -15,8 +16,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -30,10 +29,6 @@ record SmsText(ZoneId zone, MessageLinks links, boolean takesReplies) {
 
     /** A reply covers what fails with an alert, so a long title has to leave room for that. */
     private static final int BEFORE_ITS_GROUP = 100;
-
-    /** The beginning of the detail of a notification to somebody who stands in for another person. */
-    private static final Pattern STAND_IN =
-            Pattern.compile("(?:^|; )(\\S++ (?:cannot be reached|is on call now, in place of [^\\s;]++))");
 
     /** A text that is about no alert. */
     static String plain(String text) {
@@ -68,8 +63,11 @@ record SmsText(ZoneId zone, MessageLinks links, boolean takesReplies) {
 
     /** A stand-in does not expect to be paged, so the reason is worth its characters. */
     private static String whyThisPerson(Notification one) {
-        Matcher reason = STAND_IN.matcher(NotificationText.detail(one));
-        return reason.find() ? " (" + reason.group(1) + ")" : "";
+        return one.circumstances().stream()
+                .filter(fact -> fact.kind() == Circumstance.Kind.STANDS_IN)
+                .map(fact -> " (" + fact.value() + ")")
+                .findFirst()
+                .orElse("");
     }
 
     /**
