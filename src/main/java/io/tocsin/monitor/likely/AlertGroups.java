@@ -148,6 +148,9 @@ public final class AlertGroups {
         Life leader = outlastsCause ? null : leaders.forFollower(life, now);
         Life present = alerts.life(life.link().leaderId());
         if (leader != null) {
+            if (present == null && life.link().sharesIncident() && !isInIncident(leader, life)) {
+                agenda.leftInIncident(life.alert().id());
+            }
             join(life, leader, false, trigger, now);
             stopWaiting(alerts.life(life.alert().id()), now);
         } else if (!outlastsCause && (life.alert().acknowledged() || present == null && isStillUnannounced(life))) {

@@ -38,6 +38,7 @@ public final class GroupAgenda implements AlertFollower {
     private final Set<String> answered = new HashSet<>();
     private final Set<String> leftOut = new HashSet<>();
     private final Set<String> withNewCause = new HashSet<>();
+    private final Set<String> leftInIncident = new HashSet<>();
     private final Set<String> changed = new HashSet<>();
     private final Deadlines deadlines = new Deadlines();
 
@@ -181,6 +182,16 @@ public final class GroupAgenda implements AlertFollower {
         return withNewCause.contains(life.alert().id());
     }
 
+    /** Notes that an alert follows a new leader, while it stays in the incident of one that has resolved. */
+    void leftInIncident(String alertId) {
+        leftInIncident.add(alertId);
+    }
+
+    /** Whether an alert was {@linkplain #leftInIncident left in an incident} in the step that is being built. */
+    public boolean isLeftInIncident(Life life) {
+        return leftInIncident.contains(life.alert().id());
+    }
+
     /** Whether an alert has fired, risen or been released in the step that is being built, so that nobody was paged for that yet. */
     public boolean isFresh(Life life) {
         return fresh.contains(life.alert().id());
@@ -228,6 +239,7 @@ public final class GroupAgenda implements AlertFollower {
         answered.clear();
         leftOut.clear();
         withNewCause.clear();
+        leftInIncident.clear();
     }
 
     /** Has an alert looked at again at an instant; null for never. */

@@ -128,6 +128,11 @@ final class NotificationPipeline {
         }
         GroupNews.tellAwaitedEnd(notices);
         UnaryOperator<Life> inGroup = asFollower(notices, alert.life, !transitions.isEmpty(), now);
+        if (groups.isLeftInIncident(alert.life)
+                && alert.life.phase() == AlertPhase.ACTIVE
+                && !alert.life.tracking().isNormal()) {
+            GroupNews.tellIncident(notices);
+        }
 
         // Timing: personal delays, quiet hours and reminders
         Addressing.Addressed addressed = Addressing.address(

@@ -139,8 +139,10 @@ public final class FollowerNotices {
     private boolean isNews(Notice notice) {
         String receiver = notice.receiver();
         Alert alert = life.alert();
-        boolean knows =
-                life.tracking().heard().contains(receiver) && notice.news().kind() != ChangeKind.RAISED;
+        // whoever has last read that the alert is silenced does not know that it needs somebody again
+        boolean knows = life.tracking().heard().contains(receiver)
+                && notices.change.released == null
+                && notice.news().kind() != ChangeKind.RAISED;
         return alert.severity() == Severity.CRITICAL
                 && !alert.acknowledged()
                 && !knows

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Two messages about a group that wake nobody: its pending cause, and its end. Calls and incidents get neither. */
+/** The messages about a group that wake nobody: its pending cause, its end, and what keeps its incident open. Calls get none. */
 public final class GroupNews {
     private GroupNews() {}
 
@@ -23,6 +23,17 @@ public final class GroupNews {
                 .filter(one -> own.receivers().contains(one) && own.delay(one).isZero())
                 // a push would take the place of the page on the screen
                 .filter(one -> !WayKind.of(one).equals(Optional.of(WayKind.PUSH)))
+                .forEach(one -> notices.add(new Notice(one, own, news, Occasion.CHANGE)));
+    }
+
+    /** PostgreSQL is back, but its incident stays open for a proxy that now follows a full disk. That incident has to say so. */
+    public static void tellIncident(Notices notices) {
+        Audience own = notices.audiences.own();
+        News news = new News(
+                ChangeKind.FIRED, Reason.CONSEQUENCES, notices.life.alert().message());
+        own.receivers().stream()
+                .filter(one -> notices.kinds.keepIncidents().contains(one)
+                        && notices.life.tracking().heard().contains(one))
                 .forEach(one -> notices.add(new Notice(one, own, news, Occasion.CHANGE)));
     }
 
