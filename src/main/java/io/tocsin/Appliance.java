@@ -15,6 +15,7 @@ import io.tocsin.bus.LocalCodec;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.collect.SeriesPlaces;
+import io.tocsin.collect.checkin.CheckInSettings;
 import io.tocsin.collect.part.CollectPart;
 import io.tocsin.collect.probe.ProbeHistory;
 import io.tocsin.collect.query.QueryVerticle;
@@ -43,14 +44,18 @@ import io.tocsin.monitor.health.ClockJumps;
 import io.tocsin.monitor.health.MemberHealthReporter;
 import io.tocsin.monitor.health.MemberProblems;
 import io.tocsin.monitor.health.MemberStatusVerticle;
+import io.tocsin.monitor.health.PagingReport;
+import io.tocsin.monitor.health.SetupReporter;
 import io.tocsin.monitor.part.MonitorPart;
 import io.tocsin.monitor.part.SeriesCapacity;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.Commands;
 import io.tocsin.monitor.port.MonitorPorts;
+import io.tocsin.monitor.simulate.CriticalRouting;
 import io.tocsin.notify.NotifyCalls;
 import io.tocsin.notify.NotifyPorts;
 import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.notify.log.LogSettings;
 import io.tocsin.notify.part.NotifyPart;
 import io.tocsin.notify.watchdog.WatchdogPart;
 import io.tocsin.notify.watchdog.WatchdogVerticle;
@@ -219,7 +224,7 @@ public final class Appliance implements AutoCloseable {
         waitsFor.accept("the monitored clusters to be restored");
         startMonitorAndOnCall();
         start(reportPart(), Settings::report);
-        startMemberStatus();
+        startMemberStatus(key);
         startReload();
         waitsFor.accept("the sources of telemetry");
         PluginPart plugins = new PluginPart(vertx, settings.store().data(), problems::report, clock, registry);
@@ -350,11 +355,34 @@ public final class Appliance implements AutoCloseable {
                 .notes(store.notes())
                 .reports(reports)
                 .probes(probeHistory)
+                .paging(pagingReport())
                 .timeZone(this::timeZone)
                 .link(() -> reconfiguration.inForce().link())
                 .runbooks(Runbooks.beside(settings.rules().path()))
                 .startClosed();
         http.deploy(api);
+    }
+
+    private PagingReport pagingReport() {
+        return new PagingReport(
+                ports.monitor().queries(),
+                ports.notifiers().receivers().caller(),
+                () -> ports.onCall().requests().caller().list(Duration.ofDays(1)),
+                this::pagingInForce,
+                clock);
+    }
+
+    private PagingReport.InForce pagingInForce() {
+        Settings present = reconfiguration.inForce();
+        return new PagingReport.InForce(
+                onCall.get(),
+                monitor.storedSilences(),
+                present.sources().checkIns().values().stream()
+                        .map(CheckInSettings::labelsWithCluster)
+                        .toList(),
+                members.setupDifferences(),
+                members.withoutSetup(),
+                present.watchdog() != null);
     }
 
     /** Starts a part with its section of the settings. It is reloaded after the parts before it, and stopped before them. */
@@ -423,11 +451,24 @@ public final class Appliance implements AutoCloseable {
         return reconfiguration.inForce().report().zone();
     }
 
-    private void startMemberStatus() throws StartFailure {
+    private SetupReporter.InForce setupInForce() {
+        Settings present = reconfiguration.inForce();
+        return new SetupReporter.InForce(
+                monitor.rules(),
+                new CriticalRouting.Receivers(
+                        onCall.get(), ReceiverNames.of(present.receivers(), LogSettings.class::isInstance)),
+                removedReceivers.outputs().removed().keySet(),
+                present.rules().zone(),
+                present.watchdog() != null,
+                present.store().shared());
+    }
+
+    private void startMemberStatus(SessionKey key) throws StartFailure {
         memberHealth = new MemberHealthReporter(members, rules.hash(), monitor::problem);
         deploy(new MemberStatusVerticle(
                 store.leases(),
                 members,
+                new SetupReporter(vertx, members, this::setupInForce, key.fingerprint(), problems, clock),
                 memberHealth::check,
                 clock,
                 registry,

@@ -6,12 +6,15 @@ import io.tocsin.api.answer.DigestAnswers;
 import io.tocsin.api.answer.PressJudge;
 import io.tocsin.api.answer.SingleUse;
 import io.tocsin.api.runbook.Runbooks;
+import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.probe.ProbeHistory;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.port.Queries;
+import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.call.StatusReport;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.report.Reports;
 import io.tocsin.serve.Access;
@@ -59,6 +62,8 @@ public final class ApiVerticle extends VerticleBase {
     private NoteStore notes;
     private Reports reports;
     private ProbeHistory probes;
+    private StatusReport paging =
+            () -> Refusals.failed(Failure.BUSY, "it is not known yet whether a page would arrive");
     private Runbooks runbooks = Runbooks.SHIPPED;
     private Supplier<ZoneId> timeZone = () -> ZoneOffset.UTC;
     private Supplier<String> link = () -> null;
@@ -107,6 +112,12 @@ public final class ApiVerticle extends VerticleBase {
     /** Serves past problems and reports from this source. */
     public ApiVerticle reports(Reports source) {
         reports = source;
+        return this;
+    }
+
+    /** Says by this report whether a page would arrive. */
+    public ApiVerticle paging(StatusReport report) {
+        paging = report;
         return this;
     }
 
@@ -247,7 +258,9 @@ public final class ApiVerticle extends VerticleBase {
         routes.add(new OnCallRoutes(ports.onCall().requests().caller(), link).routes());
         routes.add(new PersonRoutes(ports.onCall().wayRequests().caller()).routes());
         routes.add(new ReceiverRoutes(
-                        ports.notifiers().receivers().caller(), ports.onCall().testMessages())
+                        ports.notifiers().receivers().caller(),
+                        paging,
+                        ports.onCall().testMessages())
                 .routes());
         routes.add(new AlertmanagerRoutes(
                         ports.monitor().members().caller(),

@@ -11,7 +11,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.List;
 
-/** Lists receivers with their state, and sends test messages to them. */
+/** Lists receivers with their state, says whether a page would arrive, and sends test messages. */
 final class ReceiverRoutes {
     /** A little longer than the test waits for an answer. */
     private static final Duration TIMEOUT = Duration.ofSeconds(14);
@@ -20,16 +20,19 @@ final class ReceiverRoutes {
     private static final int MAX_NAME_LENGTH = 80;
 
     private final StatusReport receivers;
+    private final StatusReport paging;
     private final TestMessages tests;
 
-    ReceiverRoutes(StatusReport receivers, Port<TestMessages> testMessages) {
+    ReceiverRoutes(StatusReport receivers, StatusReport paging, Port<TestMessages> testMessages) {
         this.receivers = receivers;
+        this.paging = paging;
         this.tests = testMessages.caller(TIMEOUT);
     }
 
     List<HttpRoute> routes() {
         return List.of(
                 HttpRoute.get("/api/v1/receivers", Access.VIEWER, ctx -> Responses.send(ctx, receivers.get())),
+                HttpRoute.get("/api/v1/paging", Access.VIEWER, ctx -> Responses.send(ctx, paging.get())),
                 HttpRoute.postWithoutBody("/api/v1/receivers/:name/test", Access.ADMIN, this::test)
                         .audited("test_receiver"));
     }

@@ -127,6 +127,12 @@ public final class Address {
      */
     public static final String PROBLEM = "tocsin.local.problem";
 
+    /**
+     * {@code NtfyPressVerticle} → {@code ReceiverStatusVerticle}, local publish. {@code {receiver, at, text}}: when and why its service
+     * could not be connected to; without those two it is connected again.
+     */
+    public static final String RECEIVER_CONNECTION = "tocsin.local.receiver-connection";
+
     // Internal: between members. The address of one member ends with its {@code host:port}.
 
     /**

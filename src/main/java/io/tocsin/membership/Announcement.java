@@ -19,6 +19,7 @@ import java.util.Arrays;
  * @param since when the member started, by its own clock
  * @param outvoted whether it has seen that members with other rules own the clusters; null if its release does not say so
  * @param sharesWork whether its release makes and heeds {@link ReachStatement}s
+ * @param setup null while it starts, and if its release has none. It is an entry of its own, as earlier releases ignore a long announcement
  */
 record Announcement(
         String place,
@@ -30,7 +31,8 @@ record Announcement(
         boolean shared,
         Instant since,
         Boolean outvoted,
-        boolean sharesWork) {
+        boolean sharesWork,
+        MemberSetup setup) {
     /** The longest text that is parsed, in characters. */
     static final int MAX_LENGTH = 4096;
 
@@ -53,15 +55,22 @@ record Announcement(
             MemberState state,
             boolean shared,
             Instant since) {
-        this(place, node, name, version, ruleHash, state, shared, since, false, true);
+        this(place, node, name, version, ruleHash, state, shared, since, false, true, null);
     }
 
     Announcement with(String ruleHash, MemberState state) {
-        return new Announcement(place, node, name, version, ruleHash, state, shared, since, outvoted, sharesWork);
+        return new Announcement(
+                place, node, name, version, ruleHash, state, shared, since, outvoted, sharesWork, setup);
     }
 
     Announcement withOutvoted(boolean outvoted) {
-        return new Announcement(place, node, name, version, ruleHash, state, shared, since, outvoted, sharesWork);
+        return new Announcement(
+                place, node, name, version, ruleHash, state, shared, since, outvoted, sharesWork, setup);
+    }
+
+    Announcement with(MemberSetup other) {
+        return new Announcement(
+                place, node, name, version, ruleHash, state, shared, since, outvoted, sharesWork, other);
     }
 
     String toJson() {
@@ -107,7 +116,8 @@ record Announcement(
                     json.getBoolean("shared", false),
                     Instant.parse(DepartedMembers.field(json, "since")),
                     json.getBoolean("outvoted"),
-                    json.getBoolean("shares_work", false));
+                    json.getBoolean("shares_work", false),
+                    null);
         } catch (DecodeException | ClassCastException | DateTimeException e) {
             throw new Unusable("shape");
         }

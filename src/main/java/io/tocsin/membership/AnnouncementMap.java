@@ -26,6 +26,9 @@ final class AnnouncementMap {
     private static final String NAME = "tocsin.members";
     private static final String DEPARTED = "away";
 
+    /** After the id of a member, this is the key of its {@link MemberSetup}. */
+    private static final String SETUP = "/setup";
+
     /** An entry expires after this time if its process ended without removing it. */
     private static final long TTL_SECONDS = 60;
 
@@ -61,6 +64,9 @@ final class AnnouncementMap {
 
     /** Publishes an announcement. Blocks until it is written. */
     void write(String id, Announcement announcement) {
+        if (announcement.setup() != null) {
+            map().put(id + SETUP, announcement.setup().toJson(), TTL_SECONDS, TimeUnit.SECONDS);
+        }
         map().put(id, announcement.toJson(), TTL_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -76,7 +82,9 @@ final class AnnouncementMap {
         }
         try {
             Object raw = map().get(id);
-            return raw == null ? Optional.empty() : Optional.of(Announcement.read(raw, place));
+            return raw == null
+                    ? Optional.empty()
+                    : Optional.of(Announcement.read(raw, place).with(readSetup(id)));
         } catch (Announcement.Unusable unusable) {
             countIgnored(unusable.getMessage());
         } catch (HazelcastException unreadable) {
@@ -87,6 +95,17 @@ final class AnnouncementMap {
         }
         skipped.put(id, SKIPPED_READS);
         return Optional.empty();
+    }
+
+    /** Null if there is no valid one. The process is a member all the same. */
+    private MemberSetup readSetup(String id) {
+        try {
+            Object raw = map().get(id + SETUP);
+            return raw == null ? null : MemberSetup.read(raw);
+        } catch (Announcement.Unusable unusable) {
+            countIgnored(unusable.getMessage());
+            return null;
+        }
     }
 
     /**

@@ -28,7 +28,7 @@ public enum Feature {
     TEAM_ANSWERS(22, "silencing a cause for one team"),
     /** An earlier release ignores the severity, and drops both when it writes to the person. */
     CONTACT_CONDITIONS(22, "contact methods for one severity, or quiet hours of none"),
-    /** The queries {@code rule-inputs} and {@code route-test-clusters}. */
+    /** The queries {@code rule-inputs}, {@code route-test} and {@code route-test-clusters}. */
     RULE_QUERIES(22, "this query"),
     /** An earlier release takes a result for a sign of life of its node, and never ends its series. */
     QUERY_RESULTS(23, "collect.queries"),
@@ -77,7 +77,7 @@ public enum Feature {
             case "notified" -> NOTIFIED_QUERY;
             case "team-choices" -> TEAM_CHOICES_QUERY;
             case "routed" -> ROUTING_QUERY;
-            case "rule-inputs", "route-test-clusters" -> RULE_QUERIES;
+            case "rule-inputs", "route-test", "route-test-clusters" -> RULE_QUERIES;
             default -> null;
         };
     }

@@ -104,6 +104,13 @@ final class MemberAnnouncer implements MembershipListener, AutoCloseable {
         return write();
     }
 
+    /** Publishes what this member has of a configuration. */
+    synchronized void announce(MemberSetup setup) {
+        announcement = announcement.with(setup);
+        updateSoon();
+        write();
+    }
+
     /** The current announcement of this member. */
     Announcement announcement() {
         return announcement;
@@ -212,7 +219,8 @@ final class MemberAnnouncer implements MembershipListener, AutoCloseable {
                     seen.foreign(),
                     seen.departed(),
                     seen.outvoted(),
-                    seen.older());
+                    seen.older(),
+                    seen.setups());
             announceWhetherOutvoted();
             publishDeparted();
             listener.accept(view);

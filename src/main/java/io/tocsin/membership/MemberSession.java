@@ -217,6 +217,18 @@ final class MemberSession {
         return Future.fromCompletionStage(announcer.announce(ruleHash, state));
     }
 
+    void announce(MemberSetup setup) {
+        announcer.announce(setup);
+    }
+
+    Map<String, MemberSetup> setups() {
+        return announcer.view().setups();
+    }
+
+    boolean heedsSetup() {
+        return ownership.heeds(announcer.announcement().setup());
+    }
+
     /** Announces the departure, unless that was done; completes within half a second. */
     Future<Void> leave() {
         if (announcer == null) {

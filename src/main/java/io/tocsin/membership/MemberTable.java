@@ -2,6 +2,7 @@ package io.tocsin.membership;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,13 +41,15 @@ final class MemberTable {
      * @param departed members that left or were lost
      * @param outvoted the places of the members that lose a tie between rules; see {@link Placement#leadingRules}
      * @param older the places of the members whose release moves no work away from a member that runs
+     * @param setups by place, those of the members that take part and have announced one, the oldest first
      */
     record View(
             List<MemberView> members,
             List<MemberView> foreign,
             List<MemberView> departed,
             Set<String> outvoted,
-            Set<String> older) {
+            Set<String> older,
+            Map<String, MemberSetup> setups) {
         static final View EMPTY = new View(List.of(), List.of(), List.of());
 
         View {
@@ -58,7 +61,7 @@ final class MemberTable {
         }
 
         View(List<MemberView> members, List<MemberView> foreign, List<MemberView> departed) {
-            this(members, foreign, departed, Set.of(), Set.of());
+            this(members, foreign, departed, Set.of(), Set.of(), Map.of());
         }
 
         /** Members, then foreign processes, then departed members. */
@@ -90,8 +93,9 @@ final class MemberTable {
         List<MemberView> foreign = new ArrayList<>();
         for (Process process : oldestFirst) {
             // keeps the last announcement while the entry is missing: its process is still present
-            Optional<Announcement> found =
-                    source.of(process).or(() -> Optional.ofNullable(announcements.get(process.id())));
+            Optional<Announcement> found = source.of(process)
+                    .map(read -> withLastSetup(read, process))
+                    .or(() -> Optional.ofNullable(announcements.get(process.id())));
             found.ifPresent(announcement -> current.put(process.id(), announcement));
             found.ifPresentOrElse(
                     announcement -> ours.add(MemberView.of(announcement)),
@@ -106,7 +110,22 @@ final class MemberTable {
         announcements = current;
         departedMembers.addUnknown(others);
         departedMembers.forget(ours, now);
-        return new View(ours, foreign, departedMembers.all(), outvoted(), older());
+        return new View(ours, foreign, departedMembers.all(), outvoted(), older(), setups());
+    }
+
+    private Map<String, MemberSetup> setups() {
+        Map<String, MemberSetup> setups = new LinkedHashMap<>();
+        announcements.values().stream()
+                .filter(one ->
+                        one.setup() != null && (one.state() == MemberState.READY || one.state() == MemberState.AILING))
+                .forEach(one -> setups.put(one.place(), one.setup()));
+        return Collections.unmodifiableMap(setups);
+    }
+
+    /** The two entries of a member are replicated one by one, so either can be missing for a moment. */
+    private Announcement withLastSetup(Announcement read, Process process) {
+        Announcement last = announcements.get(process.id());
+        return read.setup() == null && last != null ? read.with(last.setup()) : read;
     }
 
     private Set<String> older() {

@@ -264,6 +264,35 @@ public final class Membership {
         return joined.announce(ruleHash, state);
     }
 
+    /** Publishes what this member has of a configuration, which decides what it may own and deliver to. */
+    public void announce(MemberSetup setup) {
+        if (session != null) {
+            session.announce(setup);
+        }
+    }
+
+    /** Whether {@link #ownership} follows from the setup that this member has announced last. That takes about three seconds. */
+    public boolean heedsSetup() {
+        return session == null || session.heedsSetup();
+    }
+
+    /** {@code host:port} of the ready members that announce no setup, as those of 0.3.0 and before do not. */
+    public List<String> withoutSetup() {
+        return session == null
+                ? List.of()
+                : members().stream()
+                        .filter(one -> one.state() == MemberState.READY)
+                        .map(MemberView::place)
+                        .filter(place ->
+                                !place.equals(address) && !session.setups().containsKey(place))
+                        .toList();
+    }
+
+    /** The members whose configuration differs. One of an earlier release announces none, and is left out. */
+    public List<SetupDifference> setupDifferences() {
+        return session == null ? List.of() : SetupDifference.among(session.setups());
+    }
+
     /** All processes: members, this one included, the oldest first; then other applications; then departed members. */
     public List<MemberView> members() {
         MemberSession joined = session;

@@ -2,6 +2,7 @@ package io.tocsin.membership;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,10 @@ final class Placement {
 
     private final Map<String, Long> owners;
     private final Map<String, Long> senders;
+
+    /** By the name of a receiver that not all members have, those that may deliver to it. */
+    private final Map<String, Map<String, Long>> fewerSenders = new HashMap<>();
+
     private final String ruleHash;
     private final List<String> members;
 
@@ -32,12 +37,34 @@ final class Placement {
      */
     record Candidate(String place, String ruleHash, MemberState state, boolean shared) {}
 
-    private Placement(List<Candidate> ready, String ruleHash) {
+    /** @param setups of all these members by place, or of none */
+    private Placement(List<Candidate> ready, String ruleHash, Map<String, MemberSetup> setups) {
         this.ruleHash = ruleHash;
-        owners = hashed(
-                ready.stream().filter(one -> one.ruleHash().equals(ruleHash)).toList());
+        List<Candidate> withRules =
+                ready.stream().filter(one -> one.ruleHash().equals(ruleHash)).toList();
+        owners = hashed(setups.isEmpty() ? withRules : reachingMost(withRules, setups));
         senders = hashed(ready);
         members = List.copyOf(senders.keySet());
+        fewerSenders.putAll(having(MemberSetup::removed, setups));
+        fewerSenders.putAll(having(MemberSetup::receivers, setups));
+        fewerSenders.values().removeIf(senders::equals);
+    }
+
+    /** Leaves out a member on which a critical alert would reach nobody, while it would reach somebody on another. */
+    private static List<Candidate> reachingMost(List<Candidate> members, Map<String, MemberSetup> setups) {
+        Function<Candidate, MemberSetup> setup = one -> setups.get(one.place());
+        return members.stream()
+                .filter(one -> members.stream().map(setup).noneMatch(setup.apply(one)::reachesLessThan))
+                .toList();
+    }
+
+    private Map<String, Map<String, Long>> having(
+            Function<MemberSetup, Set<String>> names, Map<String, MemberSetup> setups) {
+        Map<String, Map<String, Long>> byName = new HashMap<>();
+        setups.forEach((place, setup) -> names.apply(setup)
+                .forEach(name ->
+                        byName.computeIfAbsent(name, any -> new HashMap<>()).put(place, senders.get(place))));
+        return byName;
     }
 
     /**
@@ -51,9 +78,19 @@ final class Placement {
 
     /** The same if the members at some places are {@linkplain #leadingRules outvoted}. */
     static Placement of(List<Candidate> oldestFirst, Set<String> outvoted) {
+        return of(oldestFirst, outvoted, Map.of());
+    }
+
+    /**
+     * The same if members have announced their setups. These count only if all have one, because a member of an earlier release must
+     * choose the same owners and senders.
+     */
+    static Placement of(List<Candidate> oldestFirst, Set<String> outvoted, Map<String, MemberSetup> announced) {
         List<Candidate> ready = withOneStore(in(MemberState.READY, oldestFirst));
         List<Candidate> best = ready.isEmpty() ? withOneStore(in(MemberState.AILING, oldestFirst)) : ready;
-        return new Placement(best, leadingRules(best, outvoted));
+        Map<String, MemberSetup> setups = new HashMap<>(announced);
+        setups.keySet().retainAll(best.stream().map(Candidate::place).toList());
+        return new Placement(best, leadingRules(best, outvoted), setups.size() == best.size() ? setups : Map.of());
     }
 
     /**
@@ -102,12 +139,12 @@ final class Placement {
 
     /** The member that should deliver to a receiver; null if there is none. */
     String senderOf(String receiver) {
-        return highest("receiver " + receiver, senders);
+        return highest("receiver " + receiver, fewerSenders.getOrDefault(receiver, senders));
     }
 
-    /** All members, in the order in which each would deliver to a receiver if those before it had left. */
+    /** The members that may deliver to a receiver, in the order in which each would if those before it had left. */
     List<String> ranking(String receiver) {
-        return senders.entrySet().stream()
+        return fewerSenders.getOrDefault(receiver, senders).entrySet().stream()
                 .sorted(byWeight("receiver " + receiver).reversed())
                 .map(Map.Entry::getKey)
                 .toList();
@@ -180,7 +217,8 @@ final class Placement {
     public boolean equals(Object other) {
         return other instanceof Placement that
                 && owners.keySet().equals(that.owners.keySet())
-                && senders.keySet().equals(that.senders.keySet());
+                && senders.keySet().equals(that.senders.keySet())
+                && fewerSenders.equals(that.fewerSenders);
     }
 
     @Override

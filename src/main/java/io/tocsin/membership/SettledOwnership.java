@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
@@ -38,6 +39,7 @@ final class SettledOwnership implements Ownership {
     private Placement pending;
     private long differsSince;
     private volatile Placement current = Placement.of(List.of());
+    private volatile MemberSetup heeded;
     private volatile boolean minority;
     private volatile boolean steppedDown;
 
@@ -85,10 +87,11 @@ final class SettledOwnership implements Ownership {
         boolean wasSteppedDown = steppedDown;
         minority = majority.minority() || majority.half(nanos.getAsLong()) && stepDown.othersLive(places.size());
         steppedDown = stepDown.update(minority, places.size(), nanos.getAsLong());
-        Placement seen =
-                Placement.of(view.members().stream().map(MemberView::candidate).toList(), view.outvoted());
+        Placement seen = Placement.of(
+                view.members().stream().map(MemberView::candidate).toList(), view.outvoted(), view.setups());
         if (seen.equals(current)) {
             pending = null;
+            heeded = view.setups().get(self);
         } else if (!seen.equals(pending)) {
             settle(seen);
         }
@@ -111,6 +114,11 @@ final class SettledOwnership implements Ownership {
             scheduler.schedule(Duration.ZERO, () -> listeners.forEach(Runnable::run));
         }
         return sharing.asked(placement, view.older());
+    }
+
+    /** Whether the ownership in force follows from this setup of this member. Any thread. */
+    boolean heeds(MemberSetup own) {
+        return Objects.equals(own, heeded);
     }
 
     /** See {@link WorkSharing#linksToReport}. */

@@ -56,6 +56,11 @@ public final class FakeNtfy {
         return "http://127.0.0.1:" + server.actualPort() + "/" + topic;
     }
 
+    /** Closes its port and its connections, as a server does that is stopped. */
+    public void stop() {
+        server.close().await();
+    }
+
     /** Answers all other requests with 403, and ends the streams. */
     public synchronized void allow(Predicate<HttpServerRequest> requests) {
         allowed = requests;

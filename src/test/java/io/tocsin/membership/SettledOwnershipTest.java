@@ -6,9 +6,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -197,6 +200,25 @@ class SettledOwnershipTest {
         departed.add(ready(THIRD).departed(MemberState.LEFT, Instant.EPOCH));
         see(ready(ME));
         assertThat(ownership.minority()).isFalse();
+    }
+
+    @Test
+    void memberThatReachesNobodyKeepsItsClustersBesideAnEarlierRelease() {
+        Function<Set<String>, MemberSetup> missing =
+                routes -> new MemberSetup(Set.of(), Set.of(), Set.of(), Set.of(), false, "key", routes, null);
+        Map<String, MemberSetup> setups = Map.of(
+                ME, missing.apply(Set.of("default", "routing/teams.csv:3")), OTHER, missing.apply(Set.of("default")));
+        List<String> clusters =
+                IntStream.range(0, 50).mapToObj(number -> "c" + number).toList();
+        ownership.update(new MemberTable.View(
+                List.of(ready(ME), ready(OTHER)), List.of(), List.of(), Set.of(), Set.of(), setups));
+        pass(Duration.ofSeconds(2));
+        assertThat(clusters).map(ownership::ownerOf).containsOnly(OTHER);
+
+        ownership.update(new MemberTable.View(
+                List.of(ready(ME), ready(OTHER), ready(THIRD)), List.of(), List.of(), Set.of(), Set.of(), setups));
+        pass(Duration.ofSeconds(2));
+        assertThat(clusters).map(ownership::ownerOf).containsOnly(ME, OTHER, THIRD);
     }
 
     @Test

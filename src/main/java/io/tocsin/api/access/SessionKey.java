@@ -89,6 +89,11 @@ public final class SessionKey {
         return sign(key, "key for " + purpose);
     }
 
+    /** Sixteen hex digits by which members compare their keys. It is no secret. */
+    public String fingerprint() {
+        return HexFormat.of().formatHex(derive("comparing members"), 0, 8);
+    }
+
     /** The HMAC-SHA256 of a text. */
     public static byte[] sign(byte[] key, String text) {
         return Sha256.hmac(key, text.getBytes(StandardCharsets.UTF_8));

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,6 +55,7 @@ public final class StatusCommand extends RemoteCommand {
         status.set("stats", optional(api, "/api/v1/stats"));
         status.set("targets", optional(api, "/api/v1/targets"));
         status.set("recordings", optional(api, "/api/v1/recordings"));
+        status.set("paging", paging(api));
         status.set("open_alerts", open(api));
         StatusText text = new StatusText(reply.ansi(), terminal.clock().instant(), api.times());
         reply.print(
@@ -92,6 +94,12 @@ public final class StatusCommand extends RemoteCommand {
         } catch (JsonProcessingException e) {
             return null;
         }
+    }
+
+    /** Has only {@code error} while an owner does not respond. Null for a member that has no such answer. */
+    private static JsonNode paging(ApiClient api) {
+        ApiClient.Response answer = api.request("/api/v1/paging");
+        return answer.status() == 200 || answer.status() == 503 ? readiness(answer.body()) : null;
     }
 
     /** The open alerts by severity, and beside them the pending ones. */
@@ -295,6 +303,7 @@ public final class StatusCommand extends RemoteCommand {
                             ? row("problems", alerts(status.path("open_problems")))
                             : row("alerts", alerts(status.path("open_alerts"))));
             addGuesses(Json.texts(status.path("guesses")));
+            addPaging(status.path("paging"));
             lines.add(row("rules", rules(status.path("rules"))));
             addSharing(status.path("rules").path("sharing"));
             MembersText members = new MembersText(ansi, now, status.path("members"));
@@ -316,6 +325,27 @@ public final class StatusCommand extends RemoteCommand {
             addTable(members.lines());
             addTable(clusters(status.path("clusters")));
             return List.copyOf(lines);
+        }
+
+        /** Nothing for a member that does not say it, such as one of an earlier release. */
+        private void addPaging(JsonNode paging) {
+            if (paging.has("error")) {
+                lines.add(row("pages", ansi.amber("unknown: " + Json.text(paging, "error"))));
+            } else if (paging.path("arrives").asBoolean()) {
+                Set<String> woken = new LinkedHashSet<>();
+                paging.path("routes")
+                        .valueStream()
+                        .filter(route -> route.path("in_use").asBoolean() && !route.hasNonNull("fault"))
+                        .flatMap(route -> route.path("first").valueStream())
+                        .filter(one -> !one.hasNonNull("unreached"))
+                        .forEach(one -> woken.add(Json.text(one, "name")));
+                lines.add(row(
+                        "pages",
+                        ansi.green("would arrive") + (woken.isEmpty() ? "" : "  " + String.join(", ", woken))));
+            }
+            Json.texts(paging.path("problems"))
+                    .forEach(problem -> lines.add(row("pages", ansi.red(Text.clean(problem)))));
+            Json.texts(paging.path("notes")).forEach(text -> note("", text));
         }
 
         private void addGuesses(List<String> guesses) {

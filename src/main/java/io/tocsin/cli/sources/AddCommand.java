@@ -327,6 +327,9 @@ public final class AddCommand extends EditCommand {
             joining.notes().forEach(reply::note);
             print(joining.summary(), edit, code);
         }
+        if (!dryRun) {
+            member(edit).pagingProblems().forEach(problem -> reply.note("warning: " + problem));
+        }
         if (tested && button.isAdded() && terminal.canAsk() && !output.quiet()) {
             reply.note("Press Acknowledge on the test message. Waiting for a minute; all is saved, so Ctrl-C is safe.");
             reply.note(

@@ -12,6 +12,7 @@ import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -61,6 +62,13 @@ public record CheckInSettings(
     public CheckInSettings(
             Duration every, String cron, String zone, Duration grace, String node, String cluster, Severity severity) {
         this(every, cron, zone, grace, node, cluster, severity, Map.of());
+    }
+
+    /** Its labels, with the name of its cluster under {@code cluster} unless it has a label of that name. */
+    public Map<String, String> labelsWithCluster() {
+        Map<String, String> all = new TreeMap<>(labels);
+        all.putIfAbsent("cluster", clusterName());
+        return all;
     }
 
     /** This plan with other labels. */

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.membership.MemberDifference;
 import io.tocsin.membership.MemberView;
 import io.tocsin.membership.Membership;
+import io.tocsin.membership.SetupDifference;
 import io.tocsin.monitor.query.LabelledGauge;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.StatusReport;
@@ -37,6 +38,7 @@ public final class MemberStatusVerticle extends VerticleBase {
 
     private final Leases leases;
     private final Membership members;
+    private final SetupReporter setup;
     private final Runnable everySecond;
     private final Clock clock;
     private final LabelledGauge epochs;
@@ -57,6 +59,7 @@ public final class MemberStatusVerticle extends VerticleBase {
     public MemberStatusVerticle(
             Leases leases,
             Membership members,
+            SetupReporter setup,
             Runnable everySecond,
             Clock clock,
             MeterRegistry registry,
@@ -64,6 +67,7 @@ public final class MemberStatusVerticle extends VerticleBase {
             String openPorts) {
         this.leases = leases;
         this.members = members;
+        this.setup = setup;
         this.everySecond = everySecond;
         this.clock = clock;
         this.registry = registry;
@@ -88,14 +92,17 @@ public final class MemberStatusVerticle extends VerticleBase {
         port.serve(context, () -> Future.succeededFuture(describe()));
         vertx.setPeriodic(EVERY_MS, any -> {
             everySecond.run();
+            setup.check();
             splits.check(members.members(), leases.processes());
             keys.check(splits.found());
             measure();
         });
-        return Future.succeededFuture();
+        return setup.start();
     }
 
     private JsonObject describe() {
+        // whoever has just reloaded this member must not be told that all is settled
+        setup.check();
         Map<String, Integer> owned = owned();
         Map<String, List<String>> receivers = new HashMap<>();
         new TreeMap<>(leases.ofReceivers())
@@ -120,6 +127,12 @@ public final class MemberStatusVerticle extends VerticleBase {
                 .put("members", all)
                 .put("strangers", new JsonArray(List.copyOf(new TreeSet<>(splits.found()))))
                 .put("key", members.keyId())
+                .put("settling", setup.isSettling())
+                .put(
+                        "differences",
+                        new JsonArray(members.setupDifferences().stream()
+                                .map(MemberStatusVerticle::json)
+                                .toList()))
                 .put(
                         "warnings",
                         new JsonArray(Stream.of(openPorts, keys.problem())
@@ -169,6 +182,16 @@ public final class MemberStatusVerticle extends VerticleBase {
         epochs.set("cluster", mine);
         clusters.set("member", counts);
         beats.set("member", seconds);
+    }
+
+    private static JsonObject json(SetupDifference one) {
+        return new JsonObject()
+                .put("member", one.member())
+                .put("compared_with", one.model())
+                .put("lacks", new JsonArray(one.lacks()))
+                .put("surplus", new JsonArray(one.surplus()))
+                .put("other_session_key", one.otherKey())
+                .put("text", one.text());
     }
 
     private static JsonObject json(MemberView one) {

@@ -437,6 +437,7 @@ public final class LaneVerticle extends VerticleBase {
                 case "why-not" ->
                     monitor == null ? Future.succeededFuture() : whyNot.answer(query, monitor, monitors.rules());
                 case "route-test" -> routeTests.answer(query, monitors.rules(), monitors::routingSetup, now());
+                case "route-test-cluster" -> routeTests.cluster(query);
                 case "route-test-clusters" ->
                     routeTests.clusters(query, monitors.byCluster().values());
                 case "rule-inputs" -> ruleInputs.answer(monitors.byCluster().values(), monitors.rules(), now());

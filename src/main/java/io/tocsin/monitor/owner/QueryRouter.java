@@ -38,6 +38,9 @@ final class QueryRouter implements Queries {
     /** Longer than the owner may take to evaluate a rule or to search its series, shorter than the API waits. */
     private static final DeliveryOptions WHY_NOT_TIMEOUT = new DeliveryOptions().setSendTimeout(4500);
 
+    /** Longer than the owner may take to test the routes. */
+    private static final DeliveryOptions SIMULATION_TIMEOUT = new DeliveryOptions().setSendTimeout(12_500);
+
     private final Vertx vertx;
     private final ClusterDirectory directory;
     private final Store store;
@@ -58,10 +61,7 @@ final class QueryRouter implements Queries {
     public <R> Future<R> ask(Query<R> asked) {
         JsonObject query = asked.json();
         if (query.getString("what").equals("route-test")) {
-            // any lane can simulate it, as all have the same rules; the owners of its nodes say what these are like
-            return request(query.copy().put("what", "route-test-clusters"))
-                    .compose(answers -> directory.lanes().get(0).query(query.put("clusters", joined(answers))))
-                    .map(asked.result()::cast);
+            return testRoutes(query).map(asked.result()::cast);
         }
         if (query.getString("what").equals("cluster-of")) {
             return findCluster(query).map(asked.result()::cast);
@@ -73,6 +73,18 @@ final class QueryRouter implements Queries {
                 : Future.succeededFuture(query);
         return complete.compose(named -> request(named).compose(answers -> merge(named, answers)))
                 .map(asked.result()::cast);
+    }
+
+    /** The owners of its nodes say what these are like. The owner of its cluster simulates it, as members may have other receivers. */
+    private Future<JsonObject> testRoutes(JsonObject query) {
+        return request(query.copy().put("what", "route-test-clusters"))
+                .map(answers -> query.put("clusters", joined(answers)))
+                .compose(complete ->
+                        directory.lanes().get(0).query(complete.copy().put("what", "route-test-cluster")))
+                .compose(cluster -> request(query.put("cluster", cluster)))
+                .map(answers -> answers.get(0)
+                        .getJsonObject("result")
+                        .put("member", answers.get(0).getString("member")));
     }
 
     /** The cluster of a query that names none: the only one, the one with the query's node, or the default. */
@@ -174,8 +186,11 @@ final class QueryRouter implements Queries {
     }
 
     private Future<List<JsonObject>> requestMember(String member, JsonObject query) {
-        DeliveryOptions timeout =
-                Set.of("why-not", "rule-inputs").contains(query.getString("what")) ? WHY_NOT_TIMEOUT : TIMEOUT;
+        DeliveryOptions timeout = switch (query.getString("what")) {
+            case "why-not", "rule-inputs" -> WHY_NOT_TIMEOUT;
+            case "route-test" -> SIMULATION_TIMEOUT;
+            default -> TIMEOUT;
+        };
         // earlier releases answer a query that they do not know with their rules
         return older.requireAt(member, Feature.ofQuery(query.getString("what")))
                 .compose(
@@ -224,8 +239,14 @@ final class QueryRouter implements Queries {
                         RuleInputReport.merge(
                                 answers, ownership.self() == null ? List.of() : ownership.members(), directory.known());
                     case "tally" -> LaneQueries.sumOpenAlerts(answers);
-                    case "figures", "incident", "notified", "silenced", "receivers", "recipients", "team-choices" ->
-                        joined(answers);
+                    case "figures",
+                            "incident",
+                            "label-sets",
+                            "notified",
+                            "silenced",
+                            "receivers",
+                            "recipients",
+                            "team-choices" -> joined(answers);
                     case "rules" -> RuleCounters.merge(answers);
                     default ->
                         throw new IllegalArgumentException("the query " + query.getString("what") + " needs a cluster");

@@ -150,6 +150,11 @@ public record Query<R>(Class<R> result, JsonObject json) {
                 .with("at", at);
     }
 
+    /** For each cluster, the sets of labels of what it watches as {@code {cluster, sets: [{labels, count}]}}, without labels of other names than these. */
+    public static Query<JsonArray> labelSets(List<String> names) {
+        return of(JsonArray.class, "label-sets").with("names", new JsonArray(names));
+    }
+
     /** The health of a cluster. */
     public static Query<JsonObject> health(String cluster) {
         return of(JsonObject.class, "health").with("cluster", cluster);

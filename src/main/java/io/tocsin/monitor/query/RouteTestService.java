@@ -53,6 +53,23 @@ public final class RouteTestService {
         }
     }
 
+    /** The name of the cluster that a query is about, given the {@link #clusters} of all lanes and members. */
+    public Future<Object> cluster(JsonObject query) {
+        try {
+            return Future.succeededFuture(chosen(query, question(query)).cluster());
+        } catch (IllegalArgumentException invalid) {
+            return Refusals.failed(Failure.INVALID, invalid.getMessage());
+        }
+    }
+
+    private static ClusterSketch chosen(JsonObject query, AssumedAlert alert) {
+        return ClusterSketch.choose(
+                query.getJsonArray("clusters", new JsonArray()).stream()
+                        .map(one -> ClusterSketch.of((JsonObject) one))
+                        .toList(),
+                alert);
+    }
+
     private AssumedAlert question(JsonObject query) {
         return AssumedAlert.of(
                 query.getJsonArray("labels").stream().map(String.class::cast).toList(), mapping);
@@ -71,11 +88,7 @@ public final class RouteTestService {
         }
         try {
             AssumedAlert alert = question(query);
-            ClusterSketch found = ClusterSketch.choose(
-                    query.getJsonArray("clusters", new JsonArray()).stream()
-                            .map(one -> ClusterSketch.of((JsonObject) one))
-                            .toList(),
-                    alert);
+            ClusterSketch found = chosen(query, alert);
             // what is open now says nothing about another time
             ClusterSketch cluster = query.getString("at") == null
                     ? found

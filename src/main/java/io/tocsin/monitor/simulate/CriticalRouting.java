@@ -7,8 +7,10 @@ import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.evaluate.routes.RouteRow;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ExternalAlert;
+import io.tocsin.model.Finding;
 import io.tocsin.model.Head;
 import io.tocsin.model.Severity;
+import io.tocsin.model.Standing;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.oncall.Recipients;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -87,6 +90,42 @@ public record CriticalRouting(ZoneId zone, Instant now, List<Alert> open) {
                 .isPresent();
     }
 
+    /** Whether a critical alert that no row takes notifies somebody. It is assumed, so it needs no rule that raises it. */
+    public boolean reachesWithoutRow(RuleSet rules, Receivers receivers) {
+        Standing sample =
+                new Standing(Finding.of("any", "node").critical("a sample"), RoutePreview.ASSUMED, List.of(), 0);
+        return notified(
+                        Head.DEFAULT_CLUSTER,
+                        monitor -> monitor.assume(sample, now),
+                        rules.withoutRouteTables(),
+                        receivers)
+                .filter(receivers::reachSomebody)
+                .isPresent();
+    }
+
+    /**
+     * The routes whose critical alerts reach nobody unless {@link #reachesWithoutRow} holds, which they fall back on. Each is the place of a
+     * row, a name that a rule routes to, or {@code default}. Runs no rules.
+     */
+    public static Set<String> unreachedRoutes(RuleSet rules, Receivers receivers) {
+        Set<String> routes = new HashSet<>();
+        for (RouteRow row : rules.routes().rows()) {
+            if (row.condition().severities().contains(Severity.CRITICAL)
+                    && !row.target().receivers().isEmpty()
+                    && !receivers.reachSomebody(row.target().names())) {
+                routes.add(row.rule().place());
+            }
+            if (!row.continues() && row.condition().matchesEvery(Severity.CRITICAL)) {
+                return routes;
+            }
+        }
+        routes.add("default");
+        rules.receiversOfRules(false).stream()
+                .filter(name -> !receivers.reachSomebody(Set.of(name)))
+                .forEach(routes::add);
+        return routes;
+    }
+
     private Stream<ExternalAlert> samples() {
         return Stream.concat(
                         Stream.of(plainSample()),
@@ -111,13 +150,18 @@ public record CriticalRouting(ZoneId zone, Instant now, List<Alert> open) {
 
     /** The names that routes and escalations give; empty if no alert opens. */
     private Optional<Set<String>> notified(ExternalAlert sample, RuleSet rules, Receivers receivers) {
-        SessionSettings session = new SessionSettings(sample.cluster(), null, TTL, TTL, new SeriesLimit(100), zone);
+        return notified(sample.cluster(), monitor -> monitor.put(List.of(sample), now), rules, receivers);
+    }
+
+    private Optional<Set<String>> notified(
+            String cluster, Consumer<ClusterMonitor> raise, RuleSet rules, Receivers receivers) {
+        SessionSettings session = new SessionSettings(cluster, null, TTL, TTL, new SeriesLimit(100), zone);
         MonitorSettings settings =
                 new MonitorSettings(session, receivers.recipients().receivers());
         ClusterSnapshot empty = ClusterSnapshot.of(1, List.of());
         try (ClusterMonitor monitor = new ClusterMonitor(rules.withoutExceptions(), settings, empty, now)) {
             monitor.useRecipients(receivers.recipients());
-            monitor.put(List.of(sample), now);
+            raise.accept(monitor);
             AlertConclusions concluded = monitor.session().concluded();
             Set<String> names = new HashSet<>();
             for (Alert alert : monitor.openAlerts()) {

@@ -26,6 +26,9 @@ import java.util.TreeSet;
 
 /** The steps of a {@link RoutePreview}: who is notified of which alert, when, and by which row or rule. */
 final class PreviewSteps {
+    /** Why a name is unreached that no receiver, rota or person has. A released value of the API. */
+    static final String NOT_CONFIGURED = "not configured";
+
     private static final int MOST_ESCALATIONS = 100;
     private static final int MOST_STEPS = 20;
 
@@ -260,7 +263,7 @@ final class PreviewSteps {
                             .put("after", Text.duration(Duration.between(now, one.nextAttemptAt())))));
             String person = recipients.isOnCall(named.name) ? recipients.person(named.name, now) : null;
             String unreached = !recipients.isOnCall(named.name)
-                    ? "not configured"
+                    ? NOT_CONFIGURED
                     : person == null ? "no one is on call" : "has no receiver";
             JsonObject to = new JsonObject()
                     .put("name", named.name)

@@ -45,7 +45,7 @@ import java.util.stream.Collectors;
 public final class RoutePreview {
     private static final Duration FOLLOWED_FOR = Duration.ofDays(1);
     private static final int MOST_ROWS = 20;
-    private static final RuleRef ASSUMED = new RuleRef("route test", "(built in)", 0);
+    static final RuleRef ASSUMED = new RuleRef("route test", "(built in)", 0);
 
     private final RuleSet rules;
     private final Setup setup;
@@ -346,6 +346,7 @@ public final class RoutePreview {
                 rows.add(new JsonObject()
                         .put("rule", AlertJson.rule(row.rule()))
                         .put("applies", applies)
+                        .put("nobody", row.target().receivers().isEmpty())
                         .put("why_not", applies ? null : whyNot(row, alert, applying)));
             }
         }

@@ -13,11 +13,15 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Answers how deliveries to each receiver go. The member that delivers to a receiver knows what
@@ -32,6 +36,10 @@ public final class ReceiverStatusVerticle extends VerticleBase {
     private final String self;
     private final Supplier<List<String>> members;
     private final Port<StatusReport> port;
+
+    /** By receiver, the last failed attempt of a connection that this member keeps to its service. */
+    private final Map<String, JsonObject> disconnected = new HashMap<>();
+
     private Function<String, Optional<ReceiverHealth>> contactHealth = receiver -> Optional.empty();
 
     /**
@@ -73,6 +81,12 @@ public final class ReceiverStatusVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         port.serve(context, this::all);
+        vertx.eventBus()
+                .<JsonObject>localConsumer(
+                        Address.RECEIVER_CONNECTION,
+                        message -> disconnected.compute(
+                                message.body().getString("receiver"),
+                                (receiver, before) -> message.body().containsKey("at") ? message.body() : null));
         return self == null
                 ? Future.succeededFuture()
                 : vertx.eventBus()
@@ -82,7 +96,10 @@ public final class ReceiverStatusVerticle extends VerticleBase {
 
     private JsonArray own() {
         JsonArray own = new JsonArray();
-        dispatchers.forEach(one -> own.add(one.status().put("member", name)));
+        dispatchers.stream()
+                .map(DispatchVerticle::status)
+                .forEach(one -> own.add(
+                        one.put("member", name).put("disconnected", disconnected.get(one.getString("receiver")))));
         return own;
     }
 
@@ -101,16 +118,16 @@ public final class ReceiverStatusVerticle extends VerticleBase {
                         Future.succeededFuture(new JsonObject().put("receivers", merged(answers, contactHealth))));
     }
 
-    /** @param answers of this member first, whose configuration names the receivers */
+    /** @param answers of this member first, whose configuration gives the order */
     static JsonArray merged(List<JsonArray> answers, Function<String, Optional<ReceiverHealth>> contactHealth) {
         JsonArray merged = new JsonArray();
-        for (Object receiver : answers.get(0)) {
-            JsonObject own = (JsonObject) receiver;
-            List<JsonObject> all = answers.stream()
-                    .flatMap(JsonArray::stream)
-                    .map(JsonObject.class::cast)
-                    .filter(one -> own.getString("receiver").equals(one.getString("receiver")))
-                    .toList();
+        Map<String, List<JsonObject>> byName = answers.stream()
+                .flatMap(JsonArray::stream)
+                .map(JsonObject.class::cast)
+                .collect(Collectors.groupingBy(
+                        one -> one.getString("receiver"), LinkedHashMap::new, Collectors.toList()));
+        for (List<JsonObject> all : byName.values()) {
+            JsonObject own = all.get(0);
             JsonObject delivering = all.stream()
                     .filter(one -> one.getBoolean("delivers"))
                     .findFirst()
@@ -135,6 +152,7 @@ public final class ReceiverStatusVerticle extends VerticleBase {
             merged.add(shown.put("last_answer", answer)
                     .put("state", problem != null ? "failing" : answer == null || open ? "unknown" : "ok")
                     .put("problem", problem)
+                    .put("disconnected", whyDisconnected(latest(all, "disconnected"), answer))
                     .put(
                             "given_up",
                             all.stream()
@@ -151,6 +169,13 @@ public final class ReceiverStatusVerticle extends VerticleBase {
                 .filter(Objects::nonNull)
                 .max(Comparator.comparing(one -> Instant.parse(one.getString("at"))))
                 .orElse(null);
+    }
+
+    /** The pauses between attempts to connect are long, so a later answer says more. Either argument may be null. */
+    private static String whyDisconnected(JsonObject failure, JsonObject answer) {
+        return failure != null && (answer == null || answer.getInstant("at").isBefore(failure.getInstant("at")))
+                ? failure.getString("text")
+                : null;
     }
 
     /** Why a receiver fails; null if nothing says that it does. Either argument may be null. */

@@ -143,6 +143,7 @@ public final class NotifyPart implements AppliancePart<NotifySettings> {
                         clock,
                         store,
                         ownership::deliversTo,
+                        () -> !members.setupDifferences().isEmpty(),
                         calls,
                         screened,
                         calls.own().callback(kind)));

@@ -38,6 +38,10 @@ final class NtfyPressVerticle extends VerticleBase {
     private static final Answer.Way NTFY = new Answer.Way("ntfy", false);
     private static final Duration REVIEW = Duration.ofSeconds(5);
     private static final Duration LOST = Duration.ofMinutes(5);
+
+    /** A restart of ntfy is over sooner. */
+    private static final Duration DISCONNECTED = Duration.ofSeconds(10);
+
     private static final Duration CALL_LIMIT = Duration.ofMinutes(1);
     private static final Duration IGNORED_LOGGED_EVERY = Duration.ofHours(1);
 
@@ -181,7 +185,9 @@ final class NtfyPressVerticle extends VerticleBase {
         }
 
         void review() {
-            if (!member.deliversTo().test(first.name())) {
+            // the sender of the first receiver may know neither the topics of the others nor the key of their tokens
+            List<WebhookSettings> deciding = member.membersDiffer().getAsBoolean() ? own : List.of(first);
+            if (deciding.stream().map(WebhookSettings::name).noneMatch(member.deliversTo())) {
                 close();
                 return;
             }
@@ -200,6 +206,7 @@ final class NtfyPressVerticle extends VerticleBase {
                     .map(why -> "the button Acknowledge of " + names
                             + " does not work, as Tocsin cannot listen at ntfy: " + why)
                     .orElse(null));
+            reportConnection(subscription.serverDownFor(DISCONNECTED).orElse(null));
             logIgnored();
         }
 
@@ -236,6 +243,20 @@ final class NtfyPressVerticle extends VerticleBase {
                 subscription.close();
                 subscription = null;
                 report(null);
+                reportConnection(null);
+            }
+        }
+
+        private void reportConnection(NtfySubscription.Failure last) {
+            for (WebhookSettings one : own) {
+                JsonObject state = JsonObject.of("receiver", one.name());
+                vertx.eventBus()
+                        .publish(
+                                Address.RECEIVER_CONNECTION,
+                                last == null
+                                        ? state
+                                        : state.put("at", last.at().toString()).put("text", last.why()),
+                                Address.LOCAL);
             }
         }
 

@@ -65,6 +65,9 @@ final class NtfySubscription {
     private Instant lostAt;
     private String whyLost = "it waits for the server's rate limit";
 
+    /** Null if the server has responded to the last attempt. */
+    private Failure serverDown;
+
     /** Null between two attempts. */
     private Attempt current;
 
@@ -114,6 +117,14 @@ final class NtfySubscription {
         return lostAt == null || lostAt.plus(time).isAfter(clock.instant()) ? Optional.empty() : Optional.of(whyLost);
     }
 
+    /** An attempt that has failed, and why, without secrets. */
+    record Failure(Instant at, String why) {}
+
+    /** The last attempt, if the connection is lost for this long and a page would fail too. A refusal to read says nothing of pages. */
+    Optional<Failure> serverDownFor(Duration time) {
+        return lostFor(time).map(any -> serverDown);
+    }
+
     private void after(Duration delay, Runnable action) {
         cancelTimer.run();
         cancelTimer = clock.after(delay, action);
@@ -125,6 +136,7 @@ final class NtfySubscription {
                 connector, URI.create(account.stream(topics, "since=" + since).reveal()), CONNECT);
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();
         private Instant openedAt;
+        private boolean serverResponds;
 
         void begin() {
             expectData();
@@ -145,6 +157,7 @@ final class NtfySubscription {
         private void read(HttpClientResponse response) {
             response.exceptionHandler(fault -> end(ConnectError.words(fault), Duration.ZERO));
             int status = response.statusCode();
+            serverResponds = status < 500;
             if (status != 200) {
                 end(
                         "HTTP " + status
@@ -195,6 +208,7 @@ final class NtfySubscription {
             Stream.concat(topics.stream(), Stream.of(account.header(), account.parameter()))
                     .filter(Objects::nonNull)
                     .forEach(secret -> whyLost = secret.redact(whyLost));
+            serverDown = serverResponds ? null : new Failure(now, whyLost);
             failures = openedAt != null && openedAt.plus(STABLE).isBefore(now) ? 1 : failures + 1;
             after(Collections.max(List.of(leastPause, backoff.after(failures))), NtfySubscription.this::open);
         }

@@ -14,7 +14,7 @@ import { route } from '../router.js';
 import { checkList, siteCards } from './check-cards.js';
 import { firstSteps } from './first-steps.js';
 import { comingUp, latest } from './outlook.js';
-import { loadRoutes, reachOf } from './routes-in-use.js';
+import { loadRoutes, reachOf, takenBy } from './routes-in-use.js';
 import { serverTiles } from './server-tiles.js';
 import { hold, keepFocus, steady } from './steady.js';
 import { allItems, hasProblem, loadWatched, narrow } from './watched.js';
@@ -69,11 +69,11 @@ function parts({ problems, found, filter, held }) {
   keepFocus();
   const shown = narrowedBy(watched, problems, found, filter);
   const filtered = shown !== watched;
-  const routes = loadRoutes(watched);
+  const routes = loadRoutes();
   const verdict = current && complete ? verdictOf(watched, reachOf(routes)) : { word: 'unknown', text: 'The state of some servers or checks is unknown.' };
   const onTop = [failed ? notice('The state of what Tocsin watches is unknown, as it could not be updated.') : nothing, notices,
     complete && !filtered ? firstSteps(allItems(watched).length, [...routes.receivers.values()]) : nothing];
-  const beside = [wokenPanel(filtered ? loadRoutes(shown) : routes, filtered, current), comingUp(shown), latest(filter.search)];
+  const beside = [wokenPanel(filtered ? takenBy(routes, shown) : routes, current), comingUp(shown), latest(filter.search)];
   const panels = html`<div class="stack watched ${current ? '' : 'outdated'}">${steady('on top', onTop)}
       ${siteCards(shown.sites)}${serverTiles(shown.servers)}${checkList('Jobs', 'job', shown.jobs)}${checkList('Queries', 'query', shown.queries)}
       ${filtered && !allItems(shown).length ? html`<p class="panel pad muted">No site, server or job matches.</p>` : nothing}</div>

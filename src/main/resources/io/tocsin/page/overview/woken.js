@@ -9,7 +9,6 @@ import { icon } from '../icons.js';
 import { connectionStatus } from '../layout.js';
 import { linkTo } from '../router.js';
 import { ago, panel } from './overview-parts.js';
-import { faultOf } from './routes-in-use.js';
 
 /**
  * @typedef {import('./routes-in-use.js').Receiver} Receiver
@@ -22,25 +21,25 @@ import { faultOf } from './routes-in-use.js';
 /**
  * The panel.
  * @param {import('./routes-in-use.js').Routes} routes
- * @param {boolean} filtered whether the user has asked for a part of what is watched, so that other routes are of no interest
  * @param {boolean} current whether the page is up to date
  */
-export function wokenPanel({ tested, receivers, loading, error, skipped, unasked }, filtered, current) {
+export function wokenPanel({ routes, receivers, loading, error, skipped, unasked, notes }, current) {
   const frame = (/** @type {unknown} */ content) => panel('woken', 'Who would be woken', html`<a class="to-view" href="#/routes">Routes</a>`, content);
   if (!connectionStatus().ok) return frame(html`<p>This is unknown without a connection. If Tocsin is down, it wakes nobody.</p>`);
-  const entries = merged(tested.filter(({ inUse }) => inUse || !filtered));
+  const entries = merged(routes);
   /** @type {Map<string, Person>} */
   const people = new Map(onCall().data?.people.map((/** @type {Person} */ one) => [one.name, one]));
-  const statusOf = (/** @type {Recipient} */ { name, isPerson, ways, unreached }) => {
+  const statusOf = (/** @type {Recipient} */ { name, is_person: isPerson, ways, unreached }) => {
     if (unreached) return { word: 'unhealthy', text: capitalize(unreached) };
     const { word, text } = lastReached(ways.flatMap((way) => receivers.get(way.name) ?? []), isPerson ? people.get(name) : undefined);
     return { word: word === 'healthy' && !current ? 'unknown' : word, text };
   };
   const remarks = [
     loading && 'Loading…',
-    error && `${entries.length ? 'Other routes are' : 'This is'} unknown: ${error.message}.`,
+    error && `This is unknown: ${error.message}.`,
     skipped && `${pluralize(skipped, 'other combination of labels was', 'other combinations of labels were')} not tested.`,
     unasked.length && `Some rows route by ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(unasked)}, and may send an alert elsewhere.`,
+    ...notes,
   ];
   return frame(html`
     ${entries.map(({ sets, route }) => html`<div class="woken-route">${routeTitle(sets, entries.length > 1)}
@@ -51,16 +50,16 @@ export function wokenPanel({ tested, receivers, loading, error, skipped, unasked
 /**
  * Joins the sets of labels that have the same route. If no other route has the labels that they share, only those are named, as env=test
  * for "team=db env=test" and "team=web env=test".
- * @param {{words: string[], route: Route}[]} tested
+ * @param {Route[]} tested
  */
 function merged(tested) {
-  const texts = tested.map(({ route }) => JSON.stringify(route));
+  const texts = tested.map(({ first, next, suppressed }) => JSON.stringify([first, next, suppressed]));
   return [...new Set(texts)].map((text) => {
     const sets = tested.filter((_, i) => texts[i] === text).map(({ words }) => words);
     const shared = sets[0].filter((word) => sets.every((words) => words.includes(word)));
     const isTelling = sets.some((words) => words.length === shared.length)
       || !tested.some(({ words }, i) => texts[i] !== text && shared.every((word) => words.includes(word))) && shared.length > 0;
-    return { route: tested[texts.indexOf(text)].route, sets: isTelling ? [shared] : sets };
+    return { route: tested[texts.indexOf(text)], sets: isTelling ? [shared] : sets };
   }).sort((a, b) => Number(!a.sets[0].length) - Number(!b.sets[0].length));
 }
 
@@ -83,9 +82,9 @@ function routeLines(route, statusOf) {
   const { suppressed } = route;
   // who is notified when a silence has ended is not woken now
   const [first, next] = suppressed ? [[], []] : [route.first, route.next];
-  const warning = suppressed ? `Nobody. It is ${inLocalTime(suppressed)}.` : faultOf(route) && `Nobody. It ${faultOf(route)}.`;
-  const people = first.filter(({ isPerson }) => isPerson);
-  const aside = first.filter((one) => people.length && !one.isPerson && statusOf(one).word !== 'unhealthy');
+  const warning = suppressed ? `Nobody. It is ${inLocalTime(suppressed)}.` : route.wakes_nobody && `Nobody. It ${route.fault}.`;
+  const people = first.filter((one) => one.is_person);
+  const aside = first.filter((one) => people.length && !one.is_person && statusOf(one).word !== 'unhealthy');
   const names = (/** @type {Recipient[]} */ some) => some.map(({ name }) => name).join(', ');
   const rest = [aside.length && `Also ${names(aside)}.`, next.length && `After ${next[0].after}: ${names(next)}.`].filter(Boolean).join(' ');
   return html`<ul>${warning ? html`<li class="woken-line tone-warn">${icon('warning')}<span>${warning}</span></li>` : nothing}
@@ -113,6 +112,8 @@ function recipientLine({ name, ways, after }, { word, text }) {
 function lastReached(receivers, person) {
   const failing = receivers.find(({ state }) => state === 'failing');
   if (failing) return { word: 'unhealthy', text: `${failing.receiver} fails: ${failing.problem}` };
+  const cutOff = receivers.find(({ disconnected }) => disconnected);
+  if (cutOff) return { word: 'unhealthy', text: `${cutOff.receiver} is disconnected: ${cutOff.disconnected}` };
   if (person?.unanswered_test_at) return { word: 'warning', text: `Has not confirmed the test page sent ${ago(person.unanswered_test_at)}` };
   if (person?.reached_at) return { word: 'healthy', text: `Last reached ${ago(person.reached_at)}` };
   const sent = receivers.flatMap(({ last_answer: last }) => (last?.outcome === 'sent' ? [last.at] : [])).sort((a, b) => Date.parse(a) - Date.parse(b)).at(-1);

@@ -228,7 +228,7 @@ class OverviewCases {
             Locator mark = page.locator(".all-clear .icon");
             assertThat(mark).containsClass("tone-ok");
 
-            page.route("**/api/v1/routes/test?*", Route::abort);
+            page.route("**/api/v1/paging", Route::abort);
             page.reload();
             assertThat(page.locator(".all-clear")).containsText("It is unknown who would be woken.");
             assertThat(mark).containsClass("tone-neutral");
@@ -237,7 +237,7 @@ class OverviewCases {
             Browser.skip(page, 11);
             assertThat(mark).containsClass("tone-ok");
             String silence = silence("severity=critical");
-            page.waitForResponse("**/api/v1/routes/test?*", () -> Browser.skip(page, 11));
+            page.waitForResponse("**/api/v1/paging", () -> Browser.skip(page, 11));
             assertThat(page.locator(".all-clear")).containsText("A critical alert would be silenced.");
             assertThat(page.locator(".woken")).containsText("Nobody. It is silenced by ann");
             assertThat(page.locator(".woken")).not().containsText("slack");

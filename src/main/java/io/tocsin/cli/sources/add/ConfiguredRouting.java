@@ -156,12 +156,17 @@ final class ConfiguredRouting {
         }
     }
 
-    /** The notifications in an answer of {@code route test}, without those that only go to a log. */
-    List<Page> pages(JsonNode route) {
-        Set<String> logs = config.settings().receivers().stream()
+    /** The names of the receivers that only write to the log. */
+    Set<String> logs() {
+        return config.settings().receivers().stream()
                 .filter(LogSettings.class::isInstance)
                 .map(ReceiverSettings::name)
                 .collect(Collectors.toSet());
+    }
+
+    /** The notifications in an answer of {@code route test}, without those that only go to a log. */
+    List<Page> pages(JsonNode route) {
+        Set<String> logs = logs();
         return Page.in(route).stream()
                 .filter(page -> !logs.contains(page.receiver()))
                 .toList();

@@ -5,23 +5,22 @@ import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.ServerTimes;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Severity;
+import io.tocsin.monitor.simulate.PagingRoute;
 import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.oncall.OnCallReader;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.Shift;
 import io.tocsin.platform.settings.KindKeys;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The last lines of {@code add --person} and {@code remove --person}: who gets alerts now and next, and when the rotas hand over. */
@@ -107,7 +106,7 @@ public final class DutySummary {
 
     private List<String> alerts(JsonNode route) {
         List<String> lines = new ArrayList<>();
-        List<String> steps = steps(routing.pages(route));
+        List<String> steps = steps(PagingRoute.of(new JsonObject(route.toString()), routing.logs()));
         if (steps.isEmpty()) {
             lines.add("A critical alert without labels now reaches only the log.");
         } else {
@@ -143,18 +142,17 @@ public final class DutySummary {
     }
 
     /** Who gets an alert for the first time, as in {@code ann (ann-phone) and slack at once}, by the time of that. */
-    private static List<String> steps(List<Page> pages) {
-        Map<Duration, List<String>> steps = new TreeMap<>();
-        Set<String> seen = new HashSet<>();
-        for (Page page : pages) {
-            // the call that follows Ann's push is no news of who is next
-            if (seen.add(page.person().isEmpty() ? page.receiver() : page.person())) {
-                steps.computeIfAbsent(page.after(), any -> new ArrayList<>()).add(page.addressee());
-            }
-        }
-        return steps.entrySet().stream()
-                .map(step -> KindKeys.listed(step.getValue(), " and ") + " " + Page.when(step.getKey()))
+    private static List<String> steps(PagingRoute route) {
+        return route.reached().rounds().stream()
+                .map(round -> KindKeys.listed(
+                                round.stream().map(DutySummary::addressee).toList(), " and ") + " "
+                        + Page.when(round.get(0).after()))
                 .toList();
+    }
+
+    private static String addressee(PagingRoute.Recipient one) {
+        String receiver = one.ways().get(0).name();
+        return receiver.equals(one.name()) ? receiver : one.name() + " (" + receiver + ")";
     }
 
     /**

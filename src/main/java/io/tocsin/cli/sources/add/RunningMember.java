@@ -10,11 +10,18 @@ import io.tocsin.cli.output.Terminal;
 import io.tocsin.collect.scrape.HttpDiscoverySettings;
 import io.tocsin.collect.scrape.ListedTarget;
 import io.tocsin.config.Settings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /** The Tocsin that runs with the edited file, if one does. An edit needs none, so one that cannot be asked is no error. */
 public final class RunningMember {
+    /** Members take about three seconds to move clusters and receivers after a change. */
+    private static final int MOST_LOOKS = 40;
+
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
+
     private final Settings settings;
     private final ApiClient api;
 
@@ -71,7 +78,9 @@ public final class RunningMember {
                                 ? "Tocsin has put the change in force."
                                 : "The Tocsin at " + api.url() + " sees no change; does it run with another file?");
             }
-            members = ask("/api/v1/members").path("members").size();
+            JsonNode settled = settledMembers();
+            members = settled.path("members").size();
+            lines.addAll(Json.texts(settled.path("differences"), "text"));
         } catch (Exit notAsked) {
             lines.add(
                     notAsked.wasRefused()
@@ -85,6 +94,21 @@ public final class RunningMember {
                     + " to the other members. If their files differ, run this command there.");
         }
         return new Reload(refused, lines);
+    }
+
+    /** Waits until the members have taken a change into account, as they would otherwise say who was paged before it. */
+    private JsonNode settledMembers() {
+        JsonNode members = ask("/api/v1/members");
+        for (int look = 0; look < MOST_LOOKS && members.path("settling").asBoolean(); look++) {
+            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+            members = ask("/api/v1/members");
+        }
+        return members;
+    }
+
+    /** Why a page would not arrive, a sentence each; none if it would, or if no Tocsin answers. */
+    public List<String> pagingProblems() {
+        return Json.texts(ask("/api/v1/paging").path("problems"));
     }
 
     /** An empty document if it does not answer. */
