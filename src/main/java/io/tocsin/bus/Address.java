@@ -123,7 +123,8 @@ public final class Address {
 
     /**
      * Any component → {@code MemberProblems}, local publish. {@code {subject, problem}}: what this member goes on in spite
-     * of; without a problem it is over.
+     * of; without a problem it is over. It is a warning unless {@code critical} is true. If {@code shared} is true, the alert
+     * does not name this member, so that the reports of several members make one.
      */
     public static final String PROBLEM = "tocsin.local.problem";
 

@@ -27,6 +27,7 @@ public final class AccessControl {
     private final MeterRegistry registry;
     private final AccountRegistry accounts;
     private final SessionRevocation revocation;
+    private final TokenExpiry expiry;
     private WorkerExecutor fileWorker;
     private SessionKey sessionKey;
     private Sessions sessions;
@@ -50,6 +51,7 @@ public final class AccessControl {
         this.clock = clock;
         this.registry = registry;
         this.accounts = new AccountRegistry(settings);
+        this.expiry = new TokenExpiry(report -> vertx.eventBus().publish(Address.PROBLEM, report, Address.LOCAL));
     }
 
     /** Whether requests must be authenticated. */
@@ -78,10 +80,13 @@ public final class AccessControl {
                     sessions = sessionKey == null
                             ? null
                             : new Sessions(sessionKey.key(), settings.session(), clock::instant, settings.oidc());
-                    credentials = new Credentials(accounts, sessions, revocation, clock::instant);
+                    credentials = new Credentials(accounts, sessions, revocation, expiry, clock::instant);
                     passwords = new PasswordVerifier(vertx, accounts, sessions, clock::instant);
                     basic = new BasicCredentials(accounts, loginEnabled() ? passwords : null, credentials::token);
                     watchFiles();
+                    clock.every(
+                            CHECK_INTERVAL,
+                            () -> expiry.review(accounts.current().tokens().values(), clock.instant()));
                     return sessions == null ? Future.succeededFuture() : revocation.open(settings.session());
                 });
     }

@@ -116,9 +116,24 @@ public final class AccountChanges {
 
     /** Adds a token, with matchers or none, and returns its secret, which is stored nowhere. */
     public static String createToken(Path file, String name, String role, Instant expires, String... matchers) {
+        return createToken(file, name, role, null, expires, List.of(matchers));
+    }
+
+    /**
+     * Creates a token whose lifetime is known, so that the warning of its end comes in proportion. Returns its secret.
+     *
+     * @param created the present time, which is kept only if the token expires; null if unknown
+     * @param expires null for never
+     * @throws AccountException if the name is taken, or the file cannot be changed
+     */
+    public static String createToken(
+            Path file, String name, String role, Instant created, Instant expires, List<String> matchers) {
         String secret = Token.newSecret(AccountNames.checked(name));
         AccountFile.tokens(file)
-                .add(Token.of(secret, name, Role.of(role), expires, AccountMatchers.parse(List.of(matchers))), "token");
+                .add(
+                        Token.of(secret, name, Role.of(role), expires, AccountMatchers.parse(matchers))
+                                .createdAt(expires == null ? null : created),
+                        "token");
         return secret;
     }
 

@@ -11,16 +11,21 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /**
  * A file with one account per line; lines that start with {@code #} are comments. A change writes a new file and moves
  * it into place, so that readers never see half a change.
+ *
+ * <p>The comment {@code # NAME created=TIME} directly above an account says when it was created. It is no word of the account's line,
+ * because 0.3.0 refuses a line with a word that it does not know.
  *
  * @param <A> the kind of account
  */
@@ -29,19 +34,19 @@ final class AccountFile<A extends Account> {
     private static final long MAX_BYTES = 4 << 20;
 
     private final Path path;
-    private final Function<String[], A> reader;
+    private final BiFunction<String[], Instant, A> reader;
 
-    private AccountFile(Path path, Function<String[], A> reader) {
+    private AccountFile(Path path, BiFunction<String[], Instant, A> reader) {
         this.path = path;
         this.reader = reader;
     }
 
     static AccountFile<User> users(Path path) {
-        return new AccountFile<>(path, User::of);
+        return new AccountFile<>(path, (words, created) -> User.of(words));
     }
 
     static AccountFile<Token> tokens(Path path) {
-        return new AccountFile<>(path, Token::of);
+        return new AccountFile<>(path, (words, created) -> Token.of(words).createdAt(created));
     }
 
     /**
@@ -101,7 +106,7 @@ final class AccountFile<A extends Account> {
             }
             String[] words = line.split("\\s+");
             try {
-                A account = reader.apply(words);
+                A account = reader.apply(words, i == 0 ? null : created(lines.get(i - 1), words[0]));
                 if (content.accounts().putIfAbsent(account.name(), account) != null) {
                     throw new IllegalArgumentException(account.name() + " is defined twice; keep one of the lines");
                 }
@@ -143,6 +148,9 @@ final class AccountFile<A extends Account> {
                 more.add("# Tocsin's " + kind + "s, one per line; ./tocsin " + kind
                         + " --help shows how to change them");
             }
+            if (account instanceof Token token && token.created() != null) {
+                more.add(createdPrefix(token.name()) + token.created());
+            }
             more.add(account.line());
             return more;
         });
@@ -153,7 +161,9 @@ final class AccountFile<A extends Account> {
         if (lines().stream().noneMatch(line -> isAbout(line, name))) {
             return false;
         }
-        change(lines -> lines.stream().filter(line -> !isAbout(line, name)).toList());
+        change(lines -> lines.stream()
+                .filter(line -> !isAbout(line, name) && created(line, name) == null)
+                .toList());
         return true;
     }
 
@@ -169,6 +179,22 @@ final class AccountFile<A extends Account> {
                     .map(line -> isAbout(line, name) ? other.apply(account).line() : line)
                     .toList();
         });
+    }
+
+    private static String createdPrefix(String name) {
+        return "# " + name + " created=";
+    }
+
+    /** The time in the comment on the creation of an account; null for any other line. */
+    private static Instant created(String line, String name) {
+        String prefix = createdPrefix(name);
+        try {
+            return line.startsWith(prefix)
+                    ? Instant.parse(line.substring(prefix.length()).strip())
+                    : null;
+        } catch (DateTimeParseException ordinaryComment) {
+            return null;
+        }
     }
 
     private static boolean isAbout(String line, String name) {

@@ -13,12 +13,19 @@ public final class Credentials {
     private final AccountRegistry accounts;
     private final Sessions sessions;
     private final SessionRevocation revocation;
+    private final TokenExpiry expiry;
     private final Supplier<Instant> clock;
 
-    Credentials(AccountRegistry accounts, Sessions sessions, SessionRevocation revocation, Supplier<Instant> clock) {
+    Credentials(
+            AccountRegistry accounts,
+            Sessions sessions,
+            SessionRevocation revocation,
+            TokenExpiry expiry,
+            Supplier<Instant> clock) {
         this.accounts = accounts;
         this.sessions = sessions;
         this.revocation = revocation;
+        this.expiry = expiry;
         this.clock = clock;
     }
 
@@ -66,6 +73,7 @@ public final class Credentials {
             return Result.failed("Authorization: unknown token");
         }
         if (token.expired(clock.get())) {
+            expiry.refused(token, clock.get());
             return Result.failed("Authorization: the token expired at " + token.expires()
                     + "; create another with ./tocsin token create");
         }

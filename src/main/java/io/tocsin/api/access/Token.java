@@ -14,8 +14,10 @@ import java.util.List;
  *
  * @param hash the SHA-256 of the secret, hexadecimal
  * @param expires when it expires; null for never
+ * @param created when one that expires was created; null if that is unknown
  */
-record Token(String name, Role role, String hash, Instant expires, List<LabelMatcher> matchers) implements Account {
+record Token(String name, Role role, String hash, Instant expires, Instant created, List<LabelMatcher> matchers)
+        implements Account {
     private static final String PREFIX = "tocsin_";
     private static final String SHA = "sha256:";
     private static final String EXPIRES = "expires=";
@@ -42,6 +44,7 @@ record Token(String name, Role role, String hash, Instant expires, List<LabelMat
                 Role.of(words[1]),
                 words[2].substring(SHA.length()),
                 words.length == 4 ? expires(words[3]) : null,
+                null,
                 AccountMatchers.in(line));
     }
 
@@ -64,7 +67,11 @@ record Token(String name, Role role, String hash, Instant expires, List<LabelMat
     }
 
     static Token of(String secret, String name, Role role, Instant expires, List<LabelMatcher> matchers) {
-        return new Token(name, role, Sha256.hex(secret), expires, matchers);
+        return new Token(name, role, Sha256.hex(secret), expires, null, matchers);
+    }
+
+    Token createdAt(Instant at) {
+        return new Token(name, role, hash, expires, at, matchers);
     }
 
     /** The token's name in a secret; null if the text is no secret. */

@@ -64,10 +64,10 @@ public final class TokenCommand extends CommandGroup {
         @Override
         int runChecked() {
             Path file = tokensFile();
-            Instant expiry = expiry();
+            Instant now = Instant.ofEpochSecond(terminal.clock().instant().getEpochSecond());
+            Instant expiry = expiry(now);
             Summary account = new Summary(name, role, expiry, AccountChanges.check(name, role, match.matchers()));
-            String token = AccountChanges.createToken(
-                    file, name, role, expiry, account.matchers().toArray(String[]::new));
+            String token = AccountChanges.createToken(file, name, role, now, expiry, account.matchers());
             reply.print(() -> withExpiry(account).put("token", token), () -> reply.line(token));
             reply.note("created token " + name + " with role " + rights(account)
                     + (expiry == null ? "" : ", valid until " + times().minute(expiry.toString()))
@@ -75,12 +75,11 @@ public final class TokenCommand extends CommandGroup {
             return 0;
         }
 
-        private Instant expiry() {
+        private Instant expiry(Instant now) {
             if (expires == null) {
                 return null;
             }
             try {
-                Instant now = Instant.ofEpochSecond(terminal.clock().instant().getEpochSecond());
                 Instant expiry = now.plus(Text.duration(expires));
                 if (expiry.isAfter(now)) {
                     return expiry;

@@ -20,13 +20,17 @@ public record MemberProblems(ProblemReports reports, String cluster, String memb
     /** Listens to the parts of this member. */
     public static MemberProblems start(Vertx vertx, Commands commands, String cluster, String member) {
         MemberProblems problems = new MemberProblems(ProblemReports.start(vertx, commands), cluster, member);
-        vertx.eventBus()
-                .<JsonObject>localConsumer(
-                        Address.PROBLEM,
-                        message -> problems.report(
-                                message.body().getString("subject"),
-                                message.body().getString("problem")));
+        vertx.eventBus().<JsonObject>localConsumer(Address.PROBLEM, message -> problems.take(message.body()));
         return problems;
+    }
+
+    private void take(JsonObject report) {
+        String subject = report.getString("subject");
+        String shown = report.getBoolean("shared", false) ? subject : member + "/" + subject;
+        reports.reportChange(
+                subject,
+                new Command.MemberProblem(
+                        cluster, shown, report.getString("problem"), report.getBoolean("critical", false)));
     }
 
     /**
