@@ -540,7 +540,10 @@ public final class Appliance implements AutoCloseable {
 
     private WatchdogPart watchdog() {
         var site = new WatchdogVerticle.Site(
-                members.memberName(), () -> members.ownership().owns(Membership.CLUSTER), clock);
+                members.memberName(),
+                () -> members.ownership().owns(Membership.CLUSTER),
+                since -> store.outbox().failedPage(since, PartSettings.logs(reconfiguration.inForce())),
+                clock);
         return new WatchdogPart(vertx, site, notifiers::connector, registry);
     }
 

@@ -9,11 +9,14 @@ import io.tocsin.config.reload.ReceiverNames;
 import io.tocsin.membership.Membership;
 import io.tocsin.monitor.part.MonitoringSettings;
 import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.notify.log.LogSettings;
 import io.tocsin.notify.part.NotifySettings;
 import io.tocsin.notify.watchdog.WatchdogPart;
 import io.tocsin.oncall.OnCallReader;
 import io.tocsin.oncall.service.OnCallPart;
 import io.tocsin.recover.RecoveryPart;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Takes the settings of each part out of the whole configuration, so that no part needs to know the others. */
 final class PartSettings {
@@ -47,6 +50,14 @@ final class PartSettings {
 
     static WatchdogPart.Settings watchdog(Settings all) {
         return new WatchdogPart.Settings(all.watchdog(), all.proxies());
+    }
+
+    /** The names of the receivers that only write to the log. */
+    static Set<String> logs(Settings all) {
+        return all.receivers().stream()
+                .filter(LogSettings.class::isInstance)
+                .map(ReceiverSettings::name)
+                .collect(Collectors.toSet());
     }
 
     static CollectSettings collectors(Settings all) {

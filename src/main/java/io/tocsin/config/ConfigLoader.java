@@ -375,8 +375,9 @@ public final class ConfigLoader {
         if (!section.has("url")) {
             section.show("url", null);
         }
-        Secret url = section.has("url") || section.has("every") ? section.secret("url") : null;
-        return url == null ? null : new WatchdogSettings(url, every);
+        boolean needsDelivery = Boolean.TRUE.equals(section.value("needs_delivery"));
+        Secret url = section.has("url") || section.has("every") || needsDelivery ? section.secret("url") : null;
+        return url == null ? null : new WatchdogSettings(url, every, needsDelivery);
     }
 
     /** The URL of the API for links in notifications; null while the port is not known. */

@@ -161,6 +161,26 @@ public interface Outbox {
         return List.of();
     }
 
+    /**
+     * A critical alert that has reached nobody.
+     *
+     * @param alertId the alert's id
+     * @param receivers those whose attempts have failed, sorted by name
+     */
+    record FailedPage(String alertId, List<String> receivers) {}
+
+    /**
+     * The oldest critical alert that fires unanswered and unsuppressed, that no receiver has taken as critical, and whose attempts fail;
+     * empty if there is none. A notification that only waits has not failed, and failures before the last delivery of any message to
+     * one of the failing receivers do not count. Needs no lease. The stage fails if the store cannot be read or is in degraded mode.
+     *
+     * @param since the attempts must have been failing at this instant already
+     * @param logs the receivers that reach nobody by taking an alert
+     */
+    default CompletionStage<Optional<FailedPage>> failedPage(Instant since, Set<String> logs) {
+        return CompletableFuture.completedStage(Optional.empty());
+    }
+
     /** The number of notifications that wait for a receiver. Blocks. */
     long backlog(String receiver);
 

@@ -55,6 +55,7 @@ final class SqlOutbox implements Outbox {
     private final DegradedMode degradedMode;
     private final DeliveryQueues queues;
     private final OutboxReader rows;
+    private final FailedPages failedPages;
     private final StoreMeters meters;
     private final Clock clock;
     private final boolean alone;
@@ -86,6 +87,7 @@ final class SqlOutbox implements Outbox {
         this.degradedMode = degradedMode;
         this.queues = queues;
         this.rows = new OutboxReader(rows, this::giveUp);
+        this.failedPages = new FailedPages(rows);
         this.meters = meters;
         this.clock = clock;
         this.alone = alone;
@@ -409,6 +411,14 @@ final class SqlOutbox implements Outbox {
     @Override
     public CompletionStage<Set<String>> receiversWithRefusals() {
         return reader.readAsync("reading which receivers have refused something", OutboxReader::receiversWithRefusals);
+    }
+
+    @Override
+    public CompletionStage<Optional<FailedPage>> failedPage(Instant since, Set<String> logs) {
+        if (degradedMode.servesFromMemory()) {
+            return CompletableFuture.failedStage(new StoreException("the latest attempts are not stored", null));
+        }
+        return reader.readAsync("reading which pages have failed", h -> failedPages.first(h, since, logs));
     }
 
     @Override

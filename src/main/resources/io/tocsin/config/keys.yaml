@@ -292,6 +292,7 @@ configuration:
     keys:
       url: {type: url, secret: true, example: "https://hc.example.org/ping/…", required: write the URL to call, about: is called}
       every: {type: duration, default: 60s, min: 1s, example: 5m, about: interval}
+      needs_delivery: {type: flag, default: false, about: no heartbeat is sent while the attempts to page a critical alert have failed for 90 seconds}
 
   telemetry:
     about: What readings count as, how many there may be, and whether they are recorded.

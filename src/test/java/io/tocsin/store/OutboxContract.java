@@ -8,6 +8,7 @@ import static io.tocsin.store.SampleTransactions.life;
 import static io.tocsin.store.SampleTransactions.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
@@ -16,6 +17,7 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Severity;
+import io.tocsin.store.kept.SentMessage;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -127,6 +129,76 @@ abstract class OutboxContract {
         notify(n1(3, AlertState.FIRING), ChangeKind.RESOLVED, at(0), "pagerduty");
         answer("pagerduty", "sent", NotificationState.SENT);
         assertThat(unclosed()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retry,PENDING", "failed,FAILED"})
+    void pageFailsFromItsFirstAttemptUntilAnotherReceiverThanTheLogTakesIt(String outcome, NotificationState state) {
+        notify(critical(2, AlertState.FIRING), ChangeKind.FIRED, at(0), "pagerduty", "slack", "log");
+        assertThat(failingSince(999)).as("it only waits").isEmpty();
+        answer("log", "sent", NotificationState.SENT);
+        answer("pagerduty", outcome, state);
+        assertThat(failingSince(-1)).isEmpty();
+        assertThat(failingSince(99)).containsExactly("pagerduty");
+        answer("slack", "sent", NotificationState.SENT);
+        assertThat(failingSince(99)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ACKNOWLEDGED,ACKNOWLEDGED", "RESOLVED,RESOLVED", "FIRING,RESOLVED"})
+    void pageFailsNoLongerAfterAResponseItsEndOrTheRemovalOfItsReceiver(AlertState state, ChangeKind change) {
+        notify(critical(2, AlertState.FIRING), ChangeKind.FIRED, at(0), "slack");
+        answer("slack", "retry", NotificationState.PENDING);
+        notify(critical(3, state), change, at(9), "slack");
+        assertThat(failingSince(99)).isEmpty();
+    }
+
+    @Test
+    void pageFailsBehindAFailingWarningOnceItIsDueAlthoughAChatHasTheWarning() {
+        notify(
+                SampleTransactions.withSeverity(n1(2, AlertState.FIRING), Severity.WARNING),
+                ChangeKind.FIRED,
+                at(0),
+                "pagerduty",
+                "slack");
+        answer("slack", "sent", NotificationState.SENT);
+        answer("pagerduty", "retry", NotificationState.PENDING);
+        assertThat(failingSince(99)).isEmpty();
+        notify(critical(3, AlertState.FIRING), ChangeKind.RAISED, at(60), "pagerduty");
+        assertThat(failingSince(59)).isEmpty();
+        assertThat(failingSince(60)).containsExactly("pagerduty");
+    }
+
+    @Test
+    void failuresOfAPageCountAnewAfterAnyDeliveryToItsReceiver() {
+        notify(critical(2, AlertState.FIRING), ChangeKind.FIRED, at(0), "slack");
+        answer("slack", "retry", NotificationState.PENDING);
+        assertThat(failingSince(99)).containsExactly("slack");
+        store.messages()
+                .add(new SentMessage(
+                        "test",
+                        at(100),
+                        "slack",
+                        null,
+                        SentMessage.Kind.NOTICE,
+                        SentMessage.Outcome.SENT,
+                        List.of(),
+                        0));
+        await().until(() -> failingSince(99).isEmpty());
+        done(store.outbox()
+                .record(due("slack", 200).get(0), attempt(200, "retry"), NotificationState.PENDING, null, at(300)));
+        assertThat(failingSince(199)).isEmpty();
+        assertThat(failingSince(200)).containsExactly("slack");
+    }
+
+    private static Life critical(long revision, AlertState state) {
+        return SampleTransactions.withSeverity(n1(revision, state), Severity.CRITICAL);
+    }
+
+    private List<String> failingSince(long seconds) {
+        return done(store.outbox().failedPage(at(seconds), Set.of("log")))
+                .map(Outbox.FailedPage::receivers)
+                .orElse(List.of());
     }
 
     /** Records an attempt of the first notification that is due. */

@@ -13,6 +13,7 @@ import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.store.Outbox.FailedPage;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
@@ -20,8 +21,13 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.json.JsonObject;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,13 +36,16 @@ import org.slf4j.LoggerFactory;
  * evaluated and stored, posts to an external service, which raises an alarm when nothing arrives.
  *
  * <p>Counter: {@code tocsin_watchdog_total{outcome}}: sent, failed (the service did not accept it), stuck (the
- * heartbeat was not evaluated), elsewhere (another member's turn).
+ * heartbeat was not evaluated), undelivered (a critical alert reaches nobody), elsewhere (another member's turn).
  */
 public final class WatchdogVerticle extends VerticleBase {
     private static final Logger log = LoggerFactory.getLogger(WatchdogVerticle.class);
 
     private static final int TRIES = 4;
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(3);
+
+    /** Long enough for a restart of the receiver's service, and for two probes of an open circuit. */
+    private static final Duration PAGES_FAIL_FOR = Duration.ofSeconds(90);
 
     private final WatchdogSettings settings;
     private final Site site;
@@ -48,14 +57,22 @@ public final class WatchdogVerticle extends VerticleBase {
     private boolean busy;
     private String lastProblem;
 
+    /** The last answer of the outbox. */
+    private Optional<FailedPage> failedPage = Optional.empty();
+
     /**
      * The surroundings of the watchdog.
      *
      * @param member {@code host:port} of this member, or this host's name
      * @param isResponsible whether this member posts
+     * @param failedPage finds a page that has been failing since an instant, as {@link io.tocsin.store.Outbox#failedPage} does
      * @param clock the time
      */
-    public record Site(String member, BooleanSupplier isResponsible, Clock clock) {}
+    public record Site(
+            String member,
+            BooleanSupplier isResponsible,
+            Function<Instant, CompletionStage<Optional<FailedPage>>> failedPage,
+            Clock clock) {}
 
     /**
      * For one address.
@@ -98,10 +115,38 @@ public final class WatchdogVerticle extends VerticleBase {
         if (!site.isResponsible().getAsBoolean()) {
             count("elsewhere");
             lastProblem = null;
+            failedPage = Optional.empty();
         } else if (!busy) {
             busy = true;
-            attempt(TRIES - 1).onComplete(done -> busy = false);
+            askOutbox()
+                    .compose(failed -> failed.map(this::withhold).orElseGet(() -> attempt(TRIES - 1)))
+                    .onComplete(done -> busy = false);
         }
+    }
+
+    /** While the outbox cannot be read, its last answer stands: pages are sent without the store, but its outage mends no receiver. */
+    private Future<Optional<FailedPage>> askOutbox() {
+        if (!settings.needsDelivery()) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        return Future.succeededFuture(clock.instant().minus(PAGES_FAIL_FOR))
+                .compose(since -> Future.fromCompletionStage(site.failedPage().apply(since), context))
+                .timeout(timeout(share(settings)).toMillis(), TimeUnit.MILLISECONDS)
+                .map(answer -> failedPage = answer)
+                .otherwise(unread -> {
+                    log.warn(
+                            LogFamily.FAILURE,
+                            "⚠️ watchdog cannot tell whether pages arrive: {}",
+                            Text.clean(String.valueOf(unread.getMessage())));
+                    return failedPage;
+                });
+    }
+
+    private Future<Void> withhold(FailedPage page) {
+        return ended(
+                "undelivered",
+                "the critical alert " + page.alertId() + " has reached nobody, as its delivery to "
+                        + String.join(", ", page.receivers()) + " fails");
     }
 
     /** Retries within the interval, as the external service may not forgive a single miss. */

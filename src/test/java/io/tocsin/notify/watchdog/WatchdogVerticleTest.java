@@ -13,19 +13,25 @@ import io.tocsin.connect.Connector;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Secret;
 import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.store.Outbox.FailedPage;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,6 +57,11 @@ class WatchdogVerticleTest {
     private final AtomicInteger evaluationMs = new AtomicInteger(1);
     private final AtomicBoolean well = new AtomicBoolean(true);
     private volatile BooleanSupplier mine = () -> true;
+    /** Pages have been failing since the start, which only a watchdog with needs_delivery minds. */
+    private volatile Function<Instant, CompletionStage<Optional<FailedPage>>> outbox =
+            since -> CompletableFuture.completedStage(
+                    Optional.of(new FailedPage("a1", List.of("ntfy"))).filter(any -> !since.isBefore(NOW)));
+
     private Vertx vertx;
     private HttpServer outside;
 
@@ -178,6 +189,24 @@ class WatchdogVerticleTest {
         passUntil(() -> count("sent") >= 1);
     }
 
+    @Test
+    void heartbeatPausesWhilePagesFailAndAnUnreadableOutboxChangesNothing() throws Exception {
+        deploy(new WatchdogVerticle(
+                new WatchdogSettings(settings(EVERY).url(), EVERY, true), site(), new Connector(vertx), registry));
+        await().until(() -> count("sent") == 1);
+        passUntil(() -> count("undelivered") >= 1);
+        outbox = since -> CompletableFuture.failedStage(new IllegalStateException("away"));
+        int withheld = count("undelivered");
+        passUntil(() -> count("undelivered") >= withheld + 3);
+        assertThat(posts).hasSize(1);
+
+        outbox = since -> CompletableFuture.completedStage(Optional.empty());
+        passUntil(() -> count("sent") >= 2);
+        outbox = since -> CompletableFuture.failedStage(new IllegalStateException("away"));
+        int sent = count("sent");
+        passUntil(() -> count("sent") >= sent + 3);
+    }
+
     private void start(Duration every) throws Exception {
         deploy(new WatchdogVerticle(settings(every), site(), new Connector(vertx), registry));
     }
@@ -195,7 +224,7 @@ class WatchdogVerticleTest {
     }
 
     private WatchdogVerticle.Site site() {
-        return new WatchdogVerticle.Site("127.0.0.1:5701", this::turn, clock);
+        return new WatchdogVerticle.Site("127.0.0.1:5701", this::turn, since -> outbox.apply(since), clock);
     }
 
     private void deploy(WatchdogVerticle watchdog) throws Exception {
