@@ -507,6 +507,7 @@ public final class Appliance implements AutoCloseable {
                 SeriesPlaces.of(places::acquire, places::release),
                 problems::report,
                 this::timeZone,
+                monitor::silencedUntil,
                 forWebhooks());
         var kinds = new CollectPart.SourceKinds(Kinds.PROBES, Kinds.DISCOVERIES);
         return new CollectPart(vertx, kinds, services, monitor.watched(), routes, this::openApi, clock, registry);

@@ -2,6 +2,7 @@ package io.tocsin.silence;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.Finding;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Silence;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -126,6 +128,34 @@ public final class SilenceIndex {
     public Suppression find(List<UnaryOperator<String>> sets, Instant now) {
         return firstToEnd(
                 sets.stream().map(set -> matching(set, any -> true, now)).toList());
+    }
+
+    /**
+     * Until when the alert of a finding would be suppressed if it fired now; null if it would not.
+     *
+     * @param ofNode the label sets of its node, whose values count where it has none of its own; empty if there are none
+     */
+    public Instant wouldSuppressUntil(String cluster, Finding finding, List<Map<String, String>> ofNode, Instant now) {
+        List<Map<String, String>> sets = ofNode.isEmpty() ? List.of(Map.of()) : ofNode;
+        Suppression found = isEmpty()
+                ? null
+                : find(sets.stream().map(set -> labels(cluster, finding, set)).toList(), now);
+        return found == null ? null : found.until();
+    }
+
+    private static UnaryOperator<String> labels(String cluster, Finding finding, Map<String, String> ofNode) {
+        return SentLabels.ofOwnAlert(name -> finding.labels()
+                .getOrDefault(
+                        name,
+                        switch (name) {
+                            case "alertname" -> finding.alertType();
+                            case "cluster" -> cluster;
+                            case "node" -> Objects.requireNonNullElse(finding.node(), "");
+                            case "subject" -> finding.subject();
+                            case "severity", LabelMatcher.SEVERITY ->
+                                finding.severity().wire();
+                            default -> ofNode.getOrDefault(name, "");
+                        }));
     }
 
     private static Suppression firstToEnd(List<List<Suppression>> perLabelSet) {

@@ -22,6 +22,7 @@ const SHAPES = {
   escalated: svg`<path class="line" d="M3.6 8.4 8 4l4.4 4.4M3.6 12.6 8 8.2l4.4 4.4"/>`,
   sent: svg`<path class="line" d="M1.8 8 14 2.4 11 13.6 7.4 9.4zM7.4 9.4 14 2.4"/>`,
   failed: svg`<path class="line" d="m4 4 8 8m0-8-8 8"/>`,
+  silenced: svg`<path class="line" d="M2.6 11.4h10.8c-1.6-1.6-.4-8.6-5.4-8.6s-3.8 7-5.4 8.6zM6.8 13.8h2.4M2 2l12 12"/>`,
   skipped: svg`<path class="line" d="M3 8h10"/>`,
   dot: svg`<circle cx="8" cy="8" r="3.4" fill="currentColor"/>`,
 };

@@ -253,6 +253,7 @@ final class CheckInRoutes {
                 .put("run_ms", runs.isEmpty() ? null : runs.get(runs.size() - 1).toMillis())
                 .put("due_at", CheckIn.text(state.dueAt()))
                 .put("deadline", CheckIn.text(state.deadline()))
+                .put("silenced_until", CheckIn.text(jobs.silencedUntil(name, job, now)))
                 .put("output", OpenRuns.joined(results.output(), job.open().log()));
     }
 

@@ -5,6 +5,7 @@ import io.tocsin.bus.LogFamily;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.model.ExternalAlert;
+import io.tocsin.model.Finding;
 import io.tocsin.model.Head;
 import io.tocsin.model.JobOutput;
 import io.tocsin.model.Severity;
@@ -21,9 +22,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -83,6 +86,7 @@ public final class CheckInVerticle extends VerticleBase {
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
     private Supplier<ZoneId> timeZone = () -> ZoneOffset.UTC;
+    private BiFunction<String, Finding, Instant> silences = (cluster, finding) -> null;
     private Duration every = EVERY;
     private boolean reading;
     private String readError;
@@ -115,6 +119,23 @@ public final class CheckInVerticle extends VerticleBase {
     public CheckInVerticle inZone(Supplier<ZoneId> zone) {
         timeZone = zone;
         return this;
+    }
+
+    /**
+     * Has the list of jobs say which are silenced. Call it before the deployment.
+     *
+     * @param until gives until when the alert of a finding in a cluster would be silenced, or null
+     */
+    public CheckInVerticle silencedBy(BiFunction<String, Finding, Instant> until) {
+        silences = until;
+        return this;
+    }
+
+    /** Until when a missed run of a job would be silenced; null if it would not. */
+    Instant silencedUntil(String name, CheckIn job, Instant now) {
+        ExternalAlert alert = alert(name, job, now);
+        Severity severity = Objects.requireNonNullElse(plan(name, job).severity(), Severity.WARNING);
+        return silences.apply(alert.cluster(), Finding.of(ALERT_TYPE, alert).severity(severity, alert.message()));
     }
 
     ZoneId timeZone() {

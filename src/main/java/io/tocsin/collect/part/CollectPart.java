@@ -34,7 +34,9 @@ import io.tocsin.connect.ProxySettings;
 import io.tocsin.membership.Feature;
 import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
+import io.tocsin.model.Finding;
 import io.tocsin.model.RuleCoverage;
+import io.tocsin.monitor.registry.Step;
 import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.call.Port;
@@ -48,12 +50,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -100,6 +104,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
      * @param places bounds the series that the sources remember
      * @param problems takes a subject such as {@code scrape job node} and its problem, or null if it has none
      * @param timeZone gives the key {@code time_zone}
+     * @param silencedUntil gives until when the alert of a finding in a cluster would be silenced, or null
      * @param forWebhooks takes what is posted to incoming webhooks
      */
     public record Services(
@@ -111,6 +116,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
             SeriesPlaces places,
             BiConsumer<String, String> problems,
             Supplier<ZoneId> timeZone,
+            BiFunction<String, Finding, Instant> silencedUntil,
             WebhookVerticle.Member forWebhooks) {}
 
     /**
@@ -188,7 +194,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
                 routes,
                 context,
                 () -> ownership.owns(Membership.CLUSTER));
-        verticles.deploy(checkInWatch.inZone(services.timeZone()));
+        verticles.deploy(checkInWatch.inZone(services.timeZone()).silencedBy(services.silencedUntil()));
         var addresses =
                 new WebhookAddresses(vertx, ownership, services.documents().webhooks());
         webhooks = new WebhookVerticle(addresses, services.forWebhooks(), routes, context);

@@ -6,6 +6,7 @@ import io.tocsin.evaluate.SeriesGrowth;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.membership.ApplianceClock;
 import io.tocsin.membership.Membership;
+import io.tocsin.model.Finding;
 import io.tocsin.model.RuleCoverage;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Topology;
@@ -32,6 +33,7 @@ import io.tocsin.store.OlderMembers;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -200,6 +202,11 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
     /** The silences that people have created, without the maintenance windows. */
     public List<Silence> storedSilences() {
         return silences.stored();
+    }
+
+    /** Until when the alert of a finding in a cluster would be silenced by its own labels; null if it would not. Any thread. */
+    public Instant silencedUntil(String cluster, Finding finding) {
+        return silences.get().wouldSuppressUntil(cluster, finding, List.of(), clock.instant());
     }
 
     /** Why the lanes cannot do their work without a restart; empty if they can. */

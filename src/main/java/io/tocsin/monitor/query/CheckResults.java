@@ -2,15 +2,18 @@ package io.tocsin.monitor.query;
 
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
+import io.tocsin.model.Finding;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.silence.SilenceIndex;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -29,10 +32,28 @@ final class CheckResults {
         monitor.session().lookup().eachRead(reading -> {
             JsonObject check = node == null || node.equals(reading.node()) ? json(reading) : null;
             if (check != null) {
-                checks.add(check);
+                Instant silenced = reading instanceof HealthCheck result ? silencedUntil(monitor, result) : null;
+                checks.add(silenced == null ? check : check.put("silenced_until", silenced.toString()));
             }
         });
         return new JsonObject().put("checks", checks);
+    }
+
+    /** Until when the alert is silenced with which the default rules page for a check; null if it is not. */
+    private static Instant silencedUntil(ClusterMonitor monitor, HealthCheck check) {
+        SilenceIndex silences = monitor.suppressions().silences();
+        if (silences.isEmpty()) {
+            return null;
+        }
+        Finding failure = check.observer() != null
+                        && check.details().get(HealthCheck.COMPONENT) instanceof String component
+                ? Finding.of(
+                        "component_unhealthy",
+                        new ComponentHealth(check.head(), component, HealthStatus.UNHEALTHY, Map.of(), monitor.now()))
+                : Finding.of("health_check_failed", check);
+        List<Map<String, String>> ofNode = monitor.session().sources().labels().of(check.node());
+        return silences.wouldSuppressUntil(
+                check.cluster(), failure.critical("it fails"), ofNode == null ? List.of() : ofNode, monitor.now());
     }
 
     private static JsonObject json(Reading reading) {

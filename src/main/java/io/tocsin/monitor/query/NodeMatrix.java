@@ -2,6 +2,7 @@ package io.tocsin.monitor.query;
 
 import io.tocsin.evaluate.DependencyFacts;
 import io.tocsin.evaluate.FactLookup;
+import io.tocsin.membership.Membership;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.HealthCheck;
@@ -40,6 +41,9 @@ final class NodeMatrix {
     private static final class Node {
         private SeenSource source;
         private HealthStatus worst;
+
+        /** Whether it has a fresh reading. Those about receivers do not count, as they outlast a former host of Tocsin by a day. */
+        private boolean reports;
 
         /** Of its failing checks, the first by name. */
         private HealthCheck failing;
@@ -84,6 +88,9 @@ final class NodeMatrix {
             if (only == null || only.equals(name)) {
                 JsonObject json = matrix.json(name, node).put("labels", labels(monitor, name));
                 addDependencies(json, monitor.session().sources().dependencies(), name);
+                if (lacksReadings(node, monitor)) {
+                    json.put("no_readings", true);
+                }
                 Instant silenced = monitor.suppressions().nodeSilencedUntil(name, monitor.now());
                 nodes.add(silenced == null ? json : json.put("silenced_until", silenced.toString()));
             }
@@ -109,7 +116,27 @@ final class NodeMatrix {
         return nodes.computeIfAbsent(name, any -> new Node());
     }
 
+    /**
+     * Whether nothing current is known of a node, although it is not silent yet. The node {@code tocsin}, which has the receivers' checks
+     * of several members, is no host: it has nothing to report between a start and the first delivery.
+     */
+    private static boolean lacksReadings(Node node, ClusterMonitor monitor) {
+        return !node.reports
+                && node.source != null
+                && !node.source.silent()
+                && !node.source.node().equals(Membership.CLUSTER)
+                && node.source
+                        .lastSeen()
+                        .plus(monitor.settings().session().defaultTtl())
+                        .isBefore(monitor.now());
+    }
+
     private void add(Reading reading, FactLookup facts) {
+        boolean ofReceiver =
+                reading instanceof HealthCheck own && own.checkName().startsWith(HealthCheck.RECEIVER);
+        if (reading.fresh() && !ofReceiver && nodes.containsKey(reading.node())) {
+            nodes.get(reading.node()).reports = true;
+        }
         if (reading instanceof ResourceUsage usage && nodes.containsKey(usage.node())) {
             nodes.get(usage.node()).usage.add(usage, facts.trend(usage.key()));
         }

@@ -64,10 +64,11 @@ export function loadChecks(only, maxAge = REFRESH_MS) {
   };
 }
 
-function ofProbe({ name, cluster, node, labels, component, target, result, fresh, error, duration_ms: ms, checked_at: at, certificate_expires_at: expires }) {
+function ofProbe({ name, cluster, node, labels, component, target, result, fresh, error, duration_ms: ms, checked_at: at, certificate_expires_at: expires,
+  silenced_until: silencedUntil }) {
   const health = result !== 'pass' ? 'unhealthy' : fresh ? 'healthy' : 'degraded';
   return {
-    kind: 'probe', name, cluster, node, labels, component, target, health, ms, at, expires, problem: error,
+    kind: 'probe', name, cluster, node, labels, component, target, health, ms, at, expires, silencedUntil, problem: error,
     state: fresh || result !== 'pass' ? PROBE_STATES[result] ?? result : 'silent',
   };
 }
@@ -95,8 +96,10 @@ function ofQuery({ name, labels, expr, state, problem, duration_ms: ms, last_run
   return { kind: 'query', name, labels, target: expr, health: QUERY_HEALTH[state] ?? 'unknown', state, ms, at, problem };
 }
 
-function ofJob({ name, cluster, node, labels, times, state, message, output, run_ms: ms, ended_at: at, due_at: due }) {
-  return { kind: 'job', name, cluster, node, labels, target: times, health: JOB_HEALTH[state] ?? 'unknown', state, ms, at, due, output, problem: message };
+function ofJob({ name, cluster, node, labels, times, state, message, output, run_ms: ms, ended_at: at, due_at: due, silenced_until: silencedUntil }) {
+  // it can never be late, so its last success says nothing about the present
+  const shown = state === 'ok' && !due ? 'no_schedule' : state;
+  return { kind: 'job', name, cluster, node, labels, target: times, health: JOB_HEALTH[shown] ?? 'unknown', state: shown, ms, at, due, output, silencedUntil, problem: message };
 }
 
 function daysLeft({ expires }) {
@@ -111,8 +114,8 @@ function worstFirst(a, b) {
 }
 
 /** The state of a check, with an icon. */
-export function checkState({ health, state }) {
-  return iconLabel(health, stateText(state));
+export function checkState({ health, state, silencedUntil }) {
+  return iconLabel(silencedUntil && health === 'healthy' ? 'silenced' : health, `${stateText(state)}${silencedUntil ? ', silenced' : ''}`);
 }
 
 /** The state of a check in words, such as "Often fails". */

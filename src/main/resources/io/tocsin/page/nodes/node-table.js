@@ -47,7 +47,7 @@ export function isTocsin({ cluster }) {
 
 /**
  * The state of a node as `{word, text}`; the word names its icon. The text is the first that is true of "Down", "Not reporting",
- * "Check fails", "Problem" for anything else that is wrong, and "Healthy".
+ * "Check fails", "Problem" for anything else that is wrong, "No readings", and "Healthy".
  */
 export function stateOf(node) {
   const { down, unheard, severity } = alertsOf(node);
@@ -57,6 +57,7 @@ export function stateOf(node) {
   // a site whose proxy returns 502 is silent too, but its check says what is wrong
   if (unheard || (silent && !node.failing_check)) return { word, text: 'Not reporting' };
   const wrong = word === 'critical' || SEVERITIES[severity] === 'warning' || node.failing_check || (node.status && node.status !== 'healthy');
+  if (!wrong && (node.no_readings || node.stale_usage)) return { word: 'unknown', text: 'No readings' };
   return wrong ? { word, text: node.failing_check ? 'Check fails' : 'Problem' } : { word: 'healthy', text: 'Healthy' };
 }
 
@@ -75,7 +76,7 @@ export function stateCounts(nodes, cluster) {
   const count = (...texts) => states.filter((state) => texts.includes(state)).length;
   const more = (words, ...texts) => (count(...texts) ? `, ${formatCount(count(...texts))} ${words}` : '');
   return `${formatCount(count('Healthy'))} of ${pluralize(states.length, 'node')} healthy${more('with a problem', 'Problem', 'Check fails')}${
-    more('not reporting', 'Not reporting')}${more('down', 'Down')}`;
+    more('not reporting', 'Not reporting', 'No readings')}${more('down', 'Down')}`;
 }
 
 /** The state of a node, with an icon. */

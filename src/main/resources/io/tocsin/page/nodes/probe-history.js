@@ -85,7 +85,7 @@ export function historyLine(history) {
     <svg class="probe-times" viewBox="0 0 ${cells.length} 11" preserveAspectRatio="none" role="img"
       aria-label="Response time, at most ${took(highest)}"><path d=${line.join('')}/></svg>
     <p class="small probe-shares"><span><b>${passShare(day)}</b> in 24 h${longer}</span>
-      <a href=${linkTo('node', node, { cluster, probe: name })}>up to ${took(highest)}</a></p>${selection(name)}</div>`;
+      <a href=${linkTo('node', node, { cluster, probe: name })}>${recentPeriod(history)}, up to ${took(highest)}</a></p>${selection(name)}</div>`;
 }
 
 /**
@@ -94,6 +94,14 @@ export function historyLine(history) {
  */
 export function recentStrip(history) {
   return html`${strip(history.name, cellsOf(history, 'recent').cells)}${selection(history.name)}`;
+}
+
+/**
+ * The time that the strip of the latest results covers, as in "last 8 min".
+ * @param {History} history
+ */
+export function recentPeriod({ results }) {
+  return `last ${formatDuration(Math.max(1, Math.round((serverNow() - Date.parse(results[0].at)) / 60_000)) * 60_000)}`;
 }
 
 /**

@@ -5,7 +5,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { pluralize } from '../format.js';
 import { notice } from '../nodes/inventory.js';
-import { loadHistory, passShare, recentStrip, took } from '../nodes/probe-history.js';
+import { loadHistory, passShare, recentPeriod, recentStrip, took } from '../nodes/probe-history.js';
 import { linkTo } from '../router.js';
 import { serverNow } from '../server-clock.js';
 import { ago, itemClasses, panel, roughly, stateIcon, tally, viewLink } from './overview-parts.js';
@@ -72,13 +72,31 @@ function leftOut(items, shown, kind) {
  */
 function siteCard(site, history) {
   const [{ target, ms }] = site.checks;
-  const { cluster, node, name, state } = site;
+  const { cluster, node, name } = site;
+  const text = stateLine(site);
   return html`<li class="tile ${itemClasses(site)}">
     <a class="tile-name" data-item=${site.key} title=${[name, target].filter(Boolean).join('\n')} href=${linkTo('node', node, { cluster, probe: name })}>
       ${stateIcon(site)}<b><bdi>${name}</bdi></b>${history ? html`<span class="share">${passShare(history.day)}<span class="small"> in ${knownTime(history)}</span></span>` : nothing}</a>
     <div class="site-strip">${history ? recentStrip(history) : nothing}</div>
-    <span class="tile-facts">${hasProblem(site) ? html`<bdi class="tile-text" title=${state.text}>${state.text}</bdi>`
-    : html`<bdi class="tile-text">${target?.replace(/^https:\/\/|\/$/g, '')}</bdi>${ms == null ? nothing : html`<span>${took(ms)}</span>`}`}</span></li>`;
+    <span class="tile-facts">${address(target ?? '')}${history ? html`<span>${recentPeriod(history)}</span>` : nothing}</span>
+    <span class="tile-facts"><bdi class="tile-text" title=${text}>${text}</bdi>${ms == null || hasProblem(site) ? nothing : html`<span>${took(ms)}</span>`}</span></li>`;
+}
+
+/**
+ * What a probe checks. The host is cut short before the path, which tells the pages of one host apart.
+ * @param {string} target
+ */
+function address(target) {
+  const [, host, path] = /^(https?:\/\/[^/]*)(\/.+)$/i.exec(target) ?? ['', target, ''];
+  return html`<span class="site-address" title=${target}><bdi class="tile-text">${host.replace(/^https:\/\/|\/$/g, '')}</bdi><bdi class="tile-text">${path}</bdi></span>`;
+}
+
+/**
+ * The state in words, which also say why a problem has no colour.
+ * @param {Item} item
+ */
+function stateLine(item) {
+  return `${item.silenced && item.state.word !== 'silenced' ? 'Silenced. ' : ''}${item.state.text}`;
 }
 
 /**
@@ -99,7 +117,8 @@ function checkTile(item, kind) {
   const [{ at, due, state, target }] = item.checks;
   const left = due ? Date.parse(due) - serverNow() : 0;
   const last = state === 'running' ? 'running' : at ? `ran ${ago(at)}` : 'has not run yet';
-  const text = hasProblem(item) ? item.state.text : `${last}${left > 0 ? `, due in ${roughly(left)}` : ''}`;
+  const text = hasProblem(item) ? stateLine(item)
+    : [item.silenced && 'silenced', kind === 'job' && !due && 'no schedule', last, left > 0 && `due in ${roughly(left)}`].filter(Boolean).join(', ');
   return html`<li><a class="tile ${itemClasses(item)}" data-item=${item.key} title=${[item.name, target, text].filter(Boolean).join('\n')}
       href=${linkTo('checks', '', { kind, q: item.name })}>
     <span class="tile-name">${stateIcon(item)}<b><bdi>${item.name}</bdi></b></span>

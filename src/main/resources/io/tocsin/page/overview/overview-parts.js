@@ -30,8 +30,11 @@ export function panel(name, title, beside, content) {
  */
 export function tally(items, well) {
   const troubled = items.filter(hasProblem).length;
-  const unknown = items.filter(({ state }) => state.word === 'unknown').length;
-  const others = [troubled && `${formatCount(troubled)} with a problem`, unknown && `${formatCount(unknown)} unknown`].filter(Boolean);
+  const unknown = items.filter(({ state }) => state.word === 'unknown');
+  const unscheduled = unknown.filter(({ checks }) => checks[0]?.state === 'no_schedule').length;
+  const silenced = items.filter(({ state }) => state.word === 'silenced').length;
+  const others = Object.entries({ 'with a problem': troubled, silenced, 'without a schedule': unscheduled, unknown: unknown.length - unscheduled })
+    .flatMap(([words, number]) => (number ? [`${formatCount(number)} ${words}`] : []));
   const count = formatCount(items.length);
   if (others.length) return `${count} in all, ${others.join(', ')}`;
   return items.length < 3 ? `${count} ${well}` : `all ${count} ${well}`;

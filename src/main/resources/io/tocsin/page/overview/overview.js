@@ -110,14 +110,15 @@ function verdictOf(watched, reach) {
     jobs.length && pluralize(jobs.length, 'job'), queries.length && pluralize(queries.length, 'query', 'queries')].filter((count) => count !== 0);
   const troubled = allItems(watched).filter(hasProblem).length;
   const unknown = [...sites, ...servers].filter(({ state }) => state.word === 'unknown').length;
-  const silenced = servers.filter((server) => server.silenced).length;
+  const silenced = Object.entries({ site: sites, server: servers, job: jobs })
+    .map(([kind, items]) => ({ kind, all: items.length, count: items.filter((item) => item.silenced).length })).filter(({ count }) => count);
   const sentences = [
     counts.length ? `Tocsin watches ${new Intl.ListFormat('en-GB').format(counts)}.` : 'Tocsin watches no site, server or job.',
     troubled && `${formatCount(troubled)} of them ${troubled === 1 ? 'has' : 'have'} a problem, but no alert yet.`,
     unknown && `The state of ${formatCount(unknown)} is not known yet.`,
-    silenced && `${pluralize(silenced, 'server is', 'servers are')} silenced.`,
+    ...silenced.map(({ kind, count }) => `${pluralize(count, `${kind} is`, `${kind}s are`)} silenced.`),
     reach.text,
   ];
-  const warns = troubled || silenced > 0 && silenced === servers.length || reach.word === 'warning';
+  const warns = troubled || silenced.some(({ all, count }) => count === all) || reach.word === 'warning';
   return { word: warns ? 'warning' : counts.length && !unknown ? reach.word : 'unknown', text: sentences.filter(Boolean).join(' ') };
 }

@@ -144,7 +144,7 @@ function tile(server, roomy) {
   const figure = html`<span class="tile-disk ${usageLevel(percent)}"><bdi>${disk}</bdi> <span>${Math.floor(percent ?? 0)} %</span></span>`;
   return html`<li><a class="tile ${itemClasses(server)}" data-item=${server.key} title=${title} href=${linkTo('node', server.node, { cluster: server.cluster })}>
     <span class="tile-name">${stateIcon(server)}<b><span>${letters.slice(0, -KEPT_END).join('')}</span><span>${letters.slice(-KEPT_END).join('')}</span></b></span>
-    <span class="tile-facts"><bdi class="tile-text">${troubled ? server.state.text : programs}</bdi>${percent == null || troubled || roomy ? nothing : figure}</span>
+    <span class="tile-facts"><bdi class="tile-text">${troubled || server.state.word === 'unknown' ? server.state.text : programs}</bdi>${percent == null || troubled || roomy ? nothing : figure}</span>
     ${roomy ? [meter('CPU', cpu), meter('Memory', memory), meter(`Disk ${disk ?? ''}`, percent)] : bar(percent)}</a></li>`;
 }
 

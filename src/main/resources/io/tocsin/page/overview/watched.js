@@ -5,20 +5,22 @@
  */
 import { isUnhandled, SEVERITIES } from '../alert-list/alert-filter.js';
 import { rowText } from '../alert/alert-text.js';
-import { inLocalTime } from '../format.js';
+import { formatTime, inLocalTime } from '../format.js';
 import { connectionStatus } from '../layout.js';
 import { loadChecks, stateText } from '../nodes/check-table.js';
 import { byName, incompleteNotice, matchesSearch, notice } from '../nodes/inventory.js';
 import { isTocsin, stateOf } from '../nodes/node-table.js';
 import { cachedGet } from '../query-cache.js';
+import { serverNow } from '../server-clock.js';
 
 /**
  * @typedef {Record<string, string>} Labels
  * @typedef {{id: string, cluster: string, node: ?string, state: string, severity: string, labels?: Labels,
- *   context?: ?{check?: string}}} Alert
+ *   context?: ?{check?: string, component?: string}}} Alert
  * @typedef {{cause: Alert, consequences: Alert[], matching?: number}} Problem
  * @typedef {{kind: string, name: string, cluster: string, node: string, health: string, state: string, labels?: Labels, target?: ?string,
- *   problem?: ?string, programs?: ?string[], expires?: ?string, ms?: ?number, at?: ?string, due?: ?string}} Check
+ *   problem?: ?string, programs?: ?string[], expires?: ?string, ms?: ?number, at?: ?string, due?: ?string, component?: ?string,
+ *   silencedUntil?: ?string}} Check
  * @typedef {{disk_percent?: ?number, disk?: ?string, cpu_percent?: ?number, memory_percent?: ?number,
  *   filling?: {disk: ?string, full_at: string}}} Usage
  * @typedef {{cluster: string, node: string, labels?: Labels, usage?: Usage, stale_usage?: boolean, silenced_until?: string,
@@ -40,7 +42,7 @@ const OWN_COMPONENT = /^(collector|receiver):/;
 /** The program of nearly every server, which therefore says nothing about one. */
 const SYSTEMS = new Set(['Linux']);
 /** Words for states from the worst to the best. Those before "unknown" are problems. */
-const RANKS = ['unhealthy', 'critical', 'warning', 'degraded', 'unknown', 'pending', 'healthy'];
+const RANKS = ['unhealthy', 'critical', 'warning', 'degraded', 'unknown', 'silenced', 'pending', 'healthy'];
 const UNKNOWN = { word: 'unknown', text: 'Unknown' };
 
 let nodeCount = 0;
@@ -152,12 +154,12 @@ function watchedOf(nodes, checks, problems, current) {
   const shortName = shortNames([...servers.values()]);
   const standsAlone = (/** @type {Check} */ check) => check.kind === 'job' || isWebPage(check) || isProbe(check) && !servers.has(placeOf(check));
 
-  /** @type {(alerts: Alert[], otherwise: {word: string, text: string}) => State} */
-  const stateBy = (all, otherwise) => {
+  /** @type {(alerts: Alert[], otherwise: {word: string, text: string}, silencedUntil?: ?string) => State} */
+  const stateBy = (all, otherwise, silencedUntil) => {
     const alerts = all.filter(({ state, severity }) => state !== 'pending' && severity !== 'info');
     const worst = alerts.find(({ severity }) => severity === SEVERITIES[0]) ?? alerts[0];
     const byAlert = worst && otherwise.word !== 'unhealthy';
-    const { word, text } = byAlert ? { word: worst.severity, text: whatIsWrong(worst) } : otherwise;
+    const { word, text } = byAlert ? { word: worst.severity, text: whatIsWrong(worst) } : unlessSilenced(otherwise, silencedUntil);
     const shown = current || RANKS.indexOf(word) < RANKS.indexOf('unknown') ? { word, text } : UNKNOWN;
     return { ...shown, rank: RANKS.indexOf(shown.word), handled: alerts.length > 0 && !alerts.some((alert) => unhandled.has(alert)) };
   };
@@ -167,10 +169,13 @@ function watchedOf(nodes, checks, problems, current) {
     const place = placeOf(check);
     // the other alerts of a site's node, such as its silence, have no tile to go to
     const takesTheRest = kind === 'probe' && !servers.has(place);
-    const isItsOwn = (/** @type {Alert} */ alert) => isAbout(alert, check) || takesTheRest && !checksAt.get(place)?.some((other) => isAbout(alert, other));
+    const isItsOwn = (/** @type {Alert} */ alert) => isAbout(alert, check) || kind === 'probe' && probesOf(alert, checksAt.get(place) ?? [], takesTheRest).includes(check);
     const alerts = (kind === 'query' ? open : alertsAt.get(place) ?? []).filter(isItsOwn);
     const labels = { ...known.get(place)?.labels, ...check.labels };
-    return { key: `${kind}\n${place}\n${name}`, name, cluster, node, labels, alerts, checks: [check], usage: {}, programs: [], state: stateBy(alerts, stateOfCheck(check)) };
+    return {
+      key: `${kind}\n${place}\n${name}`, name, cluster, node, labels, alerts, checks: [check], usage: {}, programs: [],
+      silenced: Boolean(check.silencedUntil), state: stateBy(alerts, stateOfCheck(check), check.silencedUntil),
+    };
   };
   /** @type {(node: Node) => Item} */
   const ofNode = (node) => {
@@ -183,7 +188,8 @@ function watchedOf(nodes, checks, problems, current) {
     return {
       key: place, name: shortName(node), cluster: node.cluster, node: node.node, labels: node.labels ?? {}, alerts, checks: own,
       usage: node.usage ?? {}, programs: programsOf(node, own), silenced: Boolean(node.silenced_until),
-      state: stateBy(alerts, failing && !hasProblem({ state: { rank: RANKS.indexOf(state.word) } }) ? { word: 'warning', text: `${failing.name} fails` } : state),
+      state: stateBy(alerts, failing && !hasProblem({ state: { rank: RANKS.indexOf(state.word) } }) ? { word: 'warning', text: `${failing.name} fails` } : state,
+        node.silenced_until),
     };
   };
   const sorted = (/** @type {Item[]} */ items) => items.sort(worstFirst);
@@ -240,7 +246,32 @@ export function isServer({ usage = {}, stale_usage: stale, components = [] }, ch
  * @param {Check} check
  */
 function isAbout({ context, labels }, { kind, name }) {
-  return (kind === 'job' ? labels?.checkin : kind === 'query' ? labels?.query : context?.check) === name;
+  return (kind === 'job' ? labels?.checkin : kind === 'query' ? labels?.query : context?.check ?? labels?.check) === name;
+}
+
+/**
+ * The probes that show an alert which names none of them. A page that passes is not blamed for its neighbour.
+ * @param {Alert} alert
+ * @param {Check[]} checks those of its node
+ * @param {boolean} takeTheRest whether they also show an alert that is about none of their components
+ */
+function probesOf(alert, checks, takeTheRest) {
+  if (checks.some((check) => isAbout(alert, check))) return [];
+  const probes = checks.filter(({ kind }) => kind === 'probe');
+  const ofComponent = probes.filter(({ component }) => component && component === alert.context?.component);
+  const failing = (/** @type {Check[]} */ some) => some.filter(({ health }) => health !== 'healthy');
+  if (ofComponent.length) return ofComponent.length > 1 ? failing(ofComponent) : ofComponent;
+  if (!takeTheRest) return [];
+  return failing(probes).length ? failing(probes) : probes;
+}
+
+/**
+ * What is well has no check mark while its failure would be told to nobody.
+ * @param {{word: string, text: string}} state
+ * @param {?string} [until] the end of its silence
+ */
+function unlessSilenced(state, until) {
+  return until && RANKS.indexOf(state.word) > RANKS.indexOf('silenced') ? { word: 'silenced', text: `Silenced until ${formatTime(until, serverNow())}` } : state;
 }
 
 /** @param {Check} check */

@@ -8,11 +8,13 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.BoundingBox;
+import com.sun.net.httpserver.HttpServer;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.fleet.FleetBrowser;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,12 @@ class OverviewCases {
 
     private void start(String config) {
         Path rules = EditedRules.only(
-                        home.resolve("rules"), "threshold/memory", "absence/checkin", "routing/log", "routing/slack")
+                        home.resolve("rules"),
+                        "threshold/memory",
+                        "threshold/component",
+                        "absence/checkin",
+                        "routing/log",
+                        "routing/slack")
                 .withTimes("0s", "0s")
                 .folder();
         tocsin = new LocalAppliance(home, rules).config(config).withSkips().start();
@@ -250,6 +257,65 @@ class OverviewCases {
             page.reload();
             assertThat(page.locator(".all-clear")).containsText("2 servers are silenced.");
             assertThat(mark).containsClass("tone-warn");
+        }
+    }
+
+    @Test
+    void onlyTheFailingPageIsRedAndASilencedOneHasNoCheckMark() throws Exception {
+        HttpServer site = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        site.createContext("/", request -> {
+            request.sendResponseHeaders(request.getRequestURI().getPath().equals("/b.html") ? 404 : 200, -1);
+            request.close();
+        });
+        site.start();
+        try {
+            start(NO_HOST
+                    + """
+                      probes:
+                        a: {node: docs, component: a, every: 5s, http: "%1$s/a.html"}
+                        b: {node: docs, component: b, every: 5s, http: "%1$s/b.html"}
+                        c: {node: docs, component: c, every: 5s, http: "%1$s/c.html"}
+                    """.formatted("http://127.0.0.1:" + site.getAddress().getPort()));
+            silence("subject=docs/c");
+            await().until(() -> tocsin.http().get("/api/v1/alerts").body().contains("component_unhealthy"));
+            try (Browser.Tab tab = Browser.open(tocsin.url())) {
+                Locator sites = tab.page().locator(".sites");
+                assertThat(sites).containsText("3 in all, 1 with a problem, 1 silenced");
+                assertThat(sites.locator(".troubled"))
+                        .containsText(Pattern.compile("/b.html\\s*last \\d+ min\\s+Down.*404"));
+                assertThat(sites.locator(".tile:has(.icon.tone-ok)")).containsText("/a.html");
+            }
+        } finally {
+            site.stop(0);
+        }
+    }
+
+    @Test
+    void silencedJobJobWithoutAScheduleAndHostWithoutReadingsHaveNoCheckMark() {
+        start(NO_HOST + "  checkins: {backup: {every: 1d}, dump: {every: 1d}}\n");
+        send(List.of(JsonObject.of(
+                "type",
+                "health_check",
+                "node",
+                "former",
+                "check_name",
+                "receiver:ntfy",
+                "result",
+                "pass",
+                "ttl",
+                "24h")));
+        for (String job : List.of("backup", "dump", "sometimes")) {
+            assertThat(tocsin.http().get("/api/v1/checkin/" + job).status()).isEqualTo(200);
+        }
+        silence("checkin=dump");
+        tocsin.skipping(30)
+                .until(() -> tocsin.http().get("/api/v1/nodes").body().contains("no_readings"));
+        try (Browser.Tab tab = Browser.open(tocsin.url())) {
+            Page page = tab.page();
+            assertThat(page.locator(".jobs")).containsText("3 in all, 1 silenced, 1 without a schedule");
+            assertThat(tiles(page)).containsText("No readings");
+            assertThat(page.locator(".tile:has(.icon.tone-ok)")).containsText("backup");
+            assertThat(page.locator(".all-clear")).containsText("1 job is silenced.");
         }
     }
 
