@@ -55,7 +55,6 @@ import io.tocsin.monitor.simulate.CriticalRouting;
 import io.tocsin.notify.NotifyCalls;
 import io.tocsin.notify.NotifyPorts;
 import io.tocsin.notify.ReceiverSettings;
-import io.tocsin.notify.log.LogSettings;
 import io.tocsin.notify.part.NotifyPart;
 import io.tocsin.notify.watchdog.WatchdogPart;
 import io.tocsin.notify.watchdog.WatchdogVerticle;
@@ -455,8 +454,7 @@ public final class Appliance implements AutoCloseable {
         Settings present = reconfiguration.inForce();
         return new SetupReporter.InForce(
                 monitor.rules(),
-                new CriticalRouting.Receivers(
-                        onCall.get(), ReceiverNames.of(present.receivers(), LogSettings.class::isInstance)),
+                new CriticalRouting.Receivers(onCall.get(), PartSettings.logs(present)),
                 removedReceivers.outputs().removed().keySet(),
                 present.rules().zone(),
                 present.watchdog() != null,
