@@ -88,6 +88,34 @@ cases:
   - at: 8m21s
     expect:
       alerts: [{alert_type: health_check_failed, state: resolved}]
+- name: a plugin that cannot be started warns, and leaves an open alert at its severity
+  timeline:
+  - at: 0s
+    send: {type: health_check, node: n1, check_name: "plugin:raid", result: fail, error: "cannot be started", details: {severity: warning, inconclusive: true}, ttl: 1h}
+  - at: 31s
+    expect: {alerts: [{alert_type: health_check_failed, state: firing, severity: warning}]}
+  - at: 1m
+    send: {type: health_check, node: n1, check_name: "plugin:raid", result: fail, error: "RAID is lost", details: {severity: critical}, ttl: 1h}
+  - at: 1m31s
+    expect: {alerts: [{alert_type: health_check_failed, state: firing, severity: critical}]}
+  - at: 2m
+    send: {type: health_check, node: n1, check_name: "plugin:raid", result: fail, error: "cannot be started", details: {severity: warning, inconclusive: true}, ttl: 1h}
+  - at: 3m
+    send: {type: health_check, node: n1, check_name: "plugin:raid", result: fail, error: "cannot be started", details: {severity: warning, inconclusive: true}, ttl: 1h}
+  - at: 3m30s
+    expect: {alerts: []}
+  - at: 4m
+    restart: true
+  - at: 4m10s
+    send: {type: health_check, node: n1, check_name: "plugin:raid", result: fail, error: "cannot be started", details: {severity: warning, inconclusive: true}, ttl: 1h}
+  - at: 5m
+    send: {type: health_check, node: n1, check_name: "plugin:raid", result: fail, error: "cannot be started", details: {severity: warning, inconclusive: true}, ttl: 1h}
+  - at: 6m31s
+    expect: {escalations: [{level: 1}], alerts: []}
+  - at: 7m
+    send: {type: health_check, node: n1, check_name: "plugin:raid", result: fail, error: "RAID is rebuilding", details: {severity: warning}, ttl: 1h}
+  - at: 7m31s
+    expect: {alerts: [{alert_type: health_check_failed, state: firing, severity: warning}]}
 - name: plugins that fail together do not mean that their node is down
   timeline:
   - at: 0s

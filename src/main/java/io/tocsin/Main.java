@@ -10,6 +10,7 @@ import io.tocsin.cli.run.check.RuleCheck;
 import io.tocsin.config.Kinds;
 import io.tocsin.evaluate.engine.CompiledRuleCache;
 import io.tocsin.notify.part.MessagePreview;
+import io.tocsin.platform.execute.CommandRun;
 import io.tocsin.platform.log.LogOutput;
 import java.net.InetAddress;
 
@@ -20,6 +21,7 @@ public final class Main {
     /** Runs one command and exits with its code. */
     public static void main(String[] args) {
         LogOutput.keepOutOfOutput();
+        CommandRun.avoidSpawnHelper();
         CompiledRuleCache.useFolderOfUser(System.getenv());
         System.exit(Cli.run(args, Terminal.system(), services()));
     }

@@ -30,6 +30,12 @@ public record HealthCheck(
     public static final String SEVERITY = "severity";
 
     /**
+     * The name in {@code details} under which a failing check says with {@code true} that it has found out nothing, as a plugin that cannot
+     * be started or does not end. Such a result can open an alert, but does not lower the severity of an open one.
+     */
+    public static final String INCONCLUSIVE = "inconclusive";
+
+    /**
      * The name in {@code details} under which a failing check says that it is about how people are reached: {@code method}, {@code
      * person} or {@code service}. Nobody is called about an alert that has it in its context.
      */

@@ -120,10 +120,11 @@ final class NagiosPlugin implements CommandProbe.Kind {
     static List<Telemetry> telemetry(
             ProbeSettings probe, List<String> words, ProbeResult result, double tookMs, Head head) {
         Map<String, Object> details = new LinkedHashMap<>(result.details());
-        if (result.result() != CheckResult.PASS) {
+        if (result.result() != CheckResult.PASS && !details.containsKey("state")) {
             // one that could not be started or did not end has not said it itself
-            details.putIfAbsent("state", "unknown");
-            details.putIfAbsent(HealthCheck.SEVERITY, Severity.WARNING.wire());
+            details.put("state", "unknown");
+            details.put(HealthCheck.SEVERITY, Severity.WARNING.wire());
+            details.put(HealthCheck.INCONCLUSIVE, true);
         }
         details.put("component", probe.component());
         List<Telemetry> messages = new ArrayList<>();

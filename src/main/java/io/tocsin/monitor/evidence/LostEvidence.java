@@ -8,6 +8,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
 import io.tocsin.model.CountedSeries;
+import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.RuleInfo;
@@ -77,6 +78,9 @@ record LostEvidence(
                             || reason.counted().isEmpty() && reason.counted().complete()
                     ? lostByFacts(reason, standing, judged, now)
                     : lostByCount(reason, standing, judged, now);
+            if (missing == null && awaitsConclusiveCheck(reason, life, standing)) {
+                missing = reason.lostAt() == null ? reason.lost(now, reason.facts()) : reason;
+            }
             if (missing != null) {
                 lost = lost == null ? new ArrayList<>() : lost;
                 lost.add(missing);
@@ -94,6 +98,23 @@ record LostEvidence(
                 ? rules.keeperOf(life.alert().alertType())
                 : null;
         return keeper == null || life.alert().state() == AlertState.PENDING ? because : because.of(keeper);
+    }
+
+    /** Whether a reason that gave an alert its severity has only given way to an {@linkplain HealthCheck#INCONCLUSIVE inconclusive} check. */
+    private boolean awaitsConclusiveCheck(Because because, Life life, List<Standing> standing) {
+        for (Standing one : standing) {
+            for (Object fact : one.facts()) {
+                if (fact instanceof HealthCheck check
+                        && Boolean.TRUE.equals(check.details().get(HealthCheck.INCONCLUSIVE))
+                        && because.reads(check.key())) {
+                    return life.alert().state() != AlertState.PENDING
+                            && because.severity() == life.alert().severity()
+                            && rules.rule(because.rule().name()) != null
+                            && !stands(because, standing);
+                }
+            }
+        }
+        return false;
     }
 
     private Because lostByFacts(Because because, List<Standing> standing, Cause cause, Instant now) {

@@ -50,6 +50,21 @@ public final class CommandRun {
     }
 
     /**
+     * Lets this process start commands also after its Java has been updated on disk. By default, Java starts them through its program
+     * {@code jspawnhelper}, whose new version refuses the old process. Call it before the first command. It changes nothing outside Linux,
+     * or if the user has chosen a mechanism.
+     */
+    public static void avoidSpawnHelper() {
+        if (System.getProperty("os.name").equals("Linux")) {
+            // vfork copies no page tables, but Java 25 deprecates it
+            System.getProperties()
+                    .putIfAbsent(
+                            "jdk.lang.Process.launchMechanism",
+                            Runtime.version().feature() < 25 ? "VFORK" : "FORK");
+        }
+    }
+
+    /**
      * Starts a command without input.
      *
      * @throws IOException if there is no such program or it must not be run

@@ -101,6 +101,9 @@ class NagiosPluginTest {
                 .startsWith("/no/such/check_disk cannot be started")
                 .doesNotContain("secret");
         assertThat(missing.severity()).isEqualTo(Severity.WARNING);
+        assertThat(missing.details()).containsEntry(HealthCheck.INCONCLUSIVE, true);
+        assertThat(hanging.details()).containsEntry(HealthCheck.INCONCLUSIVE, true);
+        assertThat(check("exit 3").details()).doesNotContainKey(HealthCheck.INCONCLUSIVE);
     }
 
     @Test
