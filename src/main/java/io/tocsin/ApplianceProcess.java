@@ -8,6 +8,7 @@ import io.tocsin.platform.log.ColourMode;
 import io.tocsin.platform.log.LogOutput;
 import io.tocsin.platform.process.HeapUpkeep;
 import io.tocsin.platform.process.JarOverwriteDetector;
+import io.tocsin.platform.process.JnaLibrary;
 import io.tocsin.platform.process.SighupHandler;
 import io.tocsin.platform.process.SystemdNotifier;
 import java.time.Clock;
@@ -38,6 +39,7 @@ final class ApplianceProcess {
             throws InterruptedException {
         LogOutput.configure(output.colour() ? ColourMode.ALWAYS : ColourMode.NEVER, output.json(), false);
         JarOverwriteDetector.watch();
+        JnaLibrary.load(settings.store().data());
         SystemdNotifier systemd = SystemdNotifier.of(System.getenv());
         CountDownLatch ended = new CountDownLatch(1);
         CompletableFuture<Optional<Runnable>> started = new CompletableFuture<>();

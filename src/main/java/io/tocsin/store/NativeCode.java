@@ -1,10 +1,7 @@
 package io.tocsin.store;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import io.tocsin.platform.files.NativeLibraries;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 import org.sqlite.SQLiteJDBCLoader;
 
 /**
@@ -12,12 +9,6 @@ import org.sqlite.SQLiteJDBCLoader;
  * deletes it at an orderly exit only, and a killed process would leave it.
  */
 final class NativeCode {
-    private static final String FOLDER = "org.sqlite.tmpdir";
-    private static final String NAME = "tocsin-sqlite";
-
-    /** The free space that a folder needs, bytes; the library is smaller on every system. */
-    private static final long SPACE = 4 << 20;
-
     private static boolean loaded;
 
     private NativeCode() {}
@@ -33,11 +24,8 @@ final class NativeCode {
             return;
         }
         try {
-            if (System.getProperty(FOLDER) == null) {
-                loadAndClear(database.toAbsolutePath().getParent());
-            } else {
-                SQLiteJDBCLoader.initialize();
-            }
+            NativeLibraries.load(
+                    "org.sqlite.tmpdir", database.toAbsolutePath().getParent(), SQLiteJDBCLoader::initialize);
             loaded = true;
         } catch (Exception fault) {
             throw new StoreException(
@@ -45,54 +33,6 @@ final class NativeCode {
                             + "): add -Dorg.sqlite.tmpdir=DIR to TOCSIN_JAVA_OPTS, with a folder that allows writing"
                             + " and executing files",
                     fault);
-        }
-    }
-
-    private static void loadAndClear(Path data) throws Exception {
-        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-        Path folder = folder(data, List.of(temporary, data, TemporaryDatabase.MEMORY, TemporaryDatabase.SERVICE));
-        System.setProperty(FOLDER, folder.toString());
-        try {
-            SQLiteJDBCLoader.initialize();
-        } finally {
-            System.clearProperty(FOLDER);
-            clear(folder);
-        }
-    }
-
-    /**
-     * A new folder for the library, in the first of some folders that has room for it and lets files be executed. Many hosts do
-     * not allow that in {@code /tmp}, and the data folder can be full.
-     *
-     * @param data the folder to use if none of these is suitable
-     */
-    static Path folder(Path data, List<Path> parents) throws IOException {
-        for (Path parent : parents) {
-            if (parent.toFile().getUsableSpace() >= SPACE && Files.isWritable(parent)) {
-                Path folder = Files.createTempDirectory(parent, NAME);
-                if (executes(folder)) {
-                    return folder;
-                }
-                clear(folder);
-            }
-        }
-        return Files.createTempDirectory(data, NAME);
-    }
-
-    private static boolean executes(Path folder) throws IOException {
-        Path probe = Files.createFile(folder.resolve("probe"));
-        return probe.toFile().setExecutable(true) && Files.isExecutable(probe);
-    }
-
-    /** Some systems cannot delete a loaded file; it is deleted at the exit there. */
-    private static void clear(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.toList()) {
-                Files.deleteIfExists(file);
-            }
-            Files.deleteIfExists(folder);
-        } catch (IOException inUse) {
-            folder.toFile().deleteOnExit();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.tocsin.store;
 
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
+import io.tocsin.platform.files.TemporaryFolders;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -31,9 +32,9 @@ final class TemporaryDatabase {
     private static final String NOT_COPIED = "not copied";
 
     /** The runtime directory of {@code tocsin.service}. It outlives the service, whose private {@code /tmp} does not. */
-    static final Path SERVICE = Path.of("/run/tocsin");
+    static final Path SERVICE = TemporaryFolders.SERVICE;
 
-    static final Path MEMORY = Path.of("/dev/shm");
+    static final Path MEMORY = TemporaryFolders.MEMORY;
     private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir"));
 
     /** Where it can be, the best one first. {@code /run} is small, and systemd needs it. */

@@ -16,6 +16,7 @@ import io.tocsin.model.DebugTrace;
 import io.tocsin.model.Head;
 import io.tocsin.model.Life;
 import io.tocsin.model.Telemetry;
+import io.tocsin.platform.files.NativeLibraries;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -296,8 +297,10 @@ class SqliteFileTest {
     @Test
     void nativeCodeIsUnpackedWhereThereIsRoom() throws Exception {
         Path full = Path.of("/proc");
-        assertThat(NativeCode.folder(dir, List.of(full, dir))).hasParent(dir);
-        assertThat(NativeCode.folder(dir, List.of(full))).as("if nothing fits").hasParent(dir);
+        assertThat(NativeLibraries.folder(dir, List.of(full, dir))).hasParent(dir);
+        assertThat(NativeLibraries.folder(dir, List.of(full)))
+                .as("if nothing fits")
+                .hasParent(dir);
     }
 
     @Test

@@ -11,6 +11,12 @@ import org.slf4j.LoggerFactory;
 
 /** Deletes temporary folders. What cannot be deleted stays, as nothing depends on it. */
 public final class TemporaryFolders {
+    /** Linux keeps this folder in memory, so it has room while the disks are full. */
+    public static final Path MEMORY = Path.of("/dev/shm");
+
+    /** The folder that systemd keeps in memory for the service. */
+    public static final Path SERVICE = Path.of("/run/tocsin");
+
     private static final Logger LOG = LoggerFactory.getLogger(TemporaryFolders.class);
 
     private TemporaryFolders() {}
