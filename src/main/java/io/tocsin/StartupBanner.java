@@ -86,7 +86,7 @@ final class StartupBanner {
                                 : "Hazelcast " + settings.hazelcast().clusterName() + " at " + members.address() + ", "
                                         + Text.counted(members.size(), "member")
                                         + (members.keyId() == null ? "" : ", key " + members.keyId()))
-                .with("Stop", "Ctrl-C");
+                .with("Stop", System.getenv("NOTIFY_SOCKET") == null ? "Ctrl-C" : "sudo systemctl stop tocsin");
     }
 
     /** An address such as 0.0.0.0 is none that a browser can open. */

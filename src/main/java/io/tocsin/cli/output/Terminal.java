@@ -1,10 +1,12 @@
 package io.tocsin.cli.output;
 
+import io.tocsin.platform.log.CommandHints;
 import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -46,9 +48,15 @@ public record Terminal(
 
     /** The terminal of this process; output is always UTF-8. */
     public static Terminal system() {
+        OutputStream out = new FileOutputStream(FileDescriptor.out);
         return new Terminal(
-                new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8),
-                new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8),
+                // what goes to a file or a program is data
+                new PrintStream(
+                        isTerminal("tocsin.out.terminal") ? CommandHints.asTyped(out) : out,
+                        true,
+                        StandardCharsets.UTF_8),
+                new PrintStream(
+                        CommandHints.asTyped(new FileOutputStream(FileDescriptor.err)), true, StandardCharsets.UTF_8),
                 System.getenv(),
                 isTerminal("tocsin.out.terminal"),
                 isTerminal("tocsin.err.terminal"),

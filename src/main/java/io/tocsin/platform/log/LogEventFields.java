@@ -37,7 +37,7 @@ final class LogEventFields {
      */
     static List<String> lines(ILoggingEvent event) {
         boolean marked = family(event).isPresent();
-        String text = String.valueOf(message(event));
+        String text = CommandHints.asTyped(String.valueOf(message(event)));
         if (text.length() > MOST_CHARS) {
             text = Text.cut(text, MOST_CHARS);
         }
