@@ -4,6 +4,7 @@ import io.tocsin.cli.admin.backup.BackupWriter;
 import io.tocsin.cli.admin.backup.FileLocations;
 import io.tocsin.cli.admin.backup.RestorePlan;
 import io.tocsin.cli.command.ConfigOptions;
+import io.tocsin.cli.command.ServiceFiles;
 import io.tocsin.cli.output.Terminal;
 import io.tocsin.config.ConfigOrigin;
 import io.tocsin.config.ConfigProblem;
@@ -23,8 +24,11 @@ final class BackupOptions {
     @Mixin
     private ConfigOptions config;
 
-    @Option(names = "--data", paramLabel = "DIR", description = "Data folder. Default: data.")
-    private Path data = Path.of("data");
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "Data folder. Default: data, or /var/lib/tocsin for the service.")
+    private Path data = ServiceFiles.data(Path.of(""));
 
     /**
      * What a backup can find.

@@ -1,6 +1,7 @@
 package io.tocsin.cli.admin;
 
 import io.tocsin.cli.command.CommandGroup;
+import io.tocsin.cli.command.ServiceFiles;
 import io.tocsin.cli.command.Subcommand;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
@@ -27,12 +28,8 @@ import picocli.CommandLine.Parameters;
 public final class KeyCommand extends CommandGroup {
     /** The commands read no configuration, as that is invalid while it names a key that does not exist yet. */
     private abstract static class KeyFileCommand extends Subcommand {
-        @Parameters(
-                arity = "0..1",
-                paramLabel = "FILE",
-                defaultValue = "secrets/members.pem",
-                description = "File of the key. Default: secrets/members.pem.")
-        Path file;
+        @Parameters(arity = "0..1", paramLabel = "FILE", description = "File of the key. Default: secrets/members.pem.")
+        Path file = ServiceFiles.ofCallerOrService(Path.of("secrets/members.pem"));
 
         MemberKey read() {
             try {

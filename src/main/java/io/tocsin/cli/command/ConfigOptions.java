@@ -55,13 +55,19 @@ public final class ConfigOptions {
 
     /** Loads the configuration of a project; null for the working directory. */
     public LoadedConfig load(Terminal terminal, Path project, Path rulesFolder, Path data) throws ConfigProblems {
-        return ConfigLoader.load(file(project), overrides, terminal.env(), new Overrides(rulesFolder, data));
+        return ConfigLoader.load(
+                file(project), overrides, terminal.env(), new Overrides(rulesFolder, data(project, data)));
     }
 
     /** The configuration of the working directory; mistakes in it are printed and end the command with this advice. */
     public LoadedConfig valid(Terminal terminal, Path rulesFolder, String advice) {
+        return valid(terminal, rulesFolder, null, advice);
+    }
+
+    /** The same with the value of {@code --data}; null if not given. */
+    public LoadedConfig valid(Terminal terminal, Path rulesFolder, Path data, String advice) {
         try {
-            return load(terminal, null, rulesFolder, null);
+            return load(terminal, null, rulesFolder, data);
         } catch (ConfigProblems problems) {
             problems.problems().forEach(terminal.err()::println);
             throw Exit.failure("the configuration has errors; " + advice);
@@ -75,11 +81,27 @@ public final class ConfigOptions {
 
     /** The sources of the configuration of the working directory, whose file must exist. */
     public ConfigSource source(Terminal terminal) {
-        return new ConfigSource(place(), false, overrides, terminal.env(), new Overrides(rules, null));
+        return source(terminal, null);
+    }
+
+    /** The same with the value of {@code --data}; null if not given. */
+    public ConfigSource source(Terminal terminal, Path data) {
+        return new ConfigSource(place(), false, overrides, terminal.env(), new Overrides(rules, data(null, data)));
     }
 
     /** Where the configuration file of the working directory belongs; it may be missing. */
     public Path place() {
         return config != null ? config : DEFAULT_FILE;
+    }
+
+    /**
+     * The data folder that belongs to the configuration.
+     *
+     * @param project null for the working directory
+     * @param given the value of {@code --data}; null if not given
+     */
+    public Path data(Path project, Path given) {
+        Path home = config != null ? config.resolveSibling("..") : project != null ? project : Path.of("");
+        return given != null ? given : ServiceFiles.data(home);
     }
 }

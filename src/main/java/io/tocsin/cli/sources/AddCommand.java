@@ -302,7 +302,7 @@ public final class AddCommand extends EditCommand {
         boolean tested = !dryRun && !noTest;
         ButtonAddition button = new ButtonAddition(edit, phoneUrl, services.resolver(), terminal.clock());
         PersonAddition joining = person == null ? null : new PersonAddition(edit, service, addition, person);
-        ReceiverAddition.Plan routed = joining == null ? addition.plan(now) : joining.plan(now);
+        ReceiverAddition.Plan routed = joining == null ? addition.plan(now) : joining.plan(member(edit), now);
         ReceiverAddition.Plan plan = service == Service.NTFY && !noTest ? button.add(routed, tested) : routed;
         Optional<String> refusal =
                 tested ? addition.test(plan, button.paths(), services.resolver(), now) : Optional.empty();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.cli.command.ApiOption;
 import io.tocsin.cli.command.ConfigOptions;
 import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Columns;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
@@ -19,6 +20,7 @@ import io.tocsin.model.Text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,6 +28,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The base of {@code add} and {@code remove}. It reads their names, writes the edited configuration, and prints the result. */
+@WorkingFolder(WorkingFolder.Of.SERVICE)
 abstract class EditCommand extends Subcommand {
     /** The argument that stands for standard input. */
     static final String INPUT = "-";
@@ -35,6 +38,12 @@ abstract class EditCommand extends Subcommand {
 
     @Option(names = "--dry-run", description = "Show what would change, and write and send nothing.")
     boolean dryRun;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "Data folder, for --person. Default: data, or /var/lib/tocsin for the service.")
+    private Path data;
 
     @Mixin
     private ConfigOptions config;
@@ -48,7 +57,8 @@ abstract class EditCommand extends Subcommand {
             throw Exit.failure(config.place()
                     + ": no such file; run the command in Tocsin's folder, or write the file with ./tocsin init");
         }
-        return ConfigEdit.of(config.source(terminal), config.valid(terminal, config.rules(), "correct them first"));
+        return ConfigEdit.of(
+                config.source(terminal, data), config.valid(terminal, config.rules(), data, "correct them first"));
     }
 
     final RunningMember member(ConfigEdit edit) {

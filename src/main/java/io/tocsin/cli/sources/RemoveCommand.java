@@ -66,7 +66,8 @@ public final class RemoveCommand extends EditCommand {
         }
         ConfigEdit edit = open();
         PersonRemoval removal = new PersonRemoval(edit, person);
-        int code = finish(edit, List.of(removal.remove(terminal.clock().instant())));
+        int code = finish(
+                edit, List.of(removal.remove(member(edit), terminal.clock().instant())));
         print(removal.summary(), edit, code);
         return code;
     }

@@ -2,7 +2,9 @@ package io.tocsin.cli.sources;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.cli.command.ConfigOptions;
+import io.tocsin.cli.command.ServiceFiles;
 import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Columns;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
@@ -37,6 +39,7 @@ import picocli.CommandLine.Parameters;
             "Reads the configuration, and needs no running member. Exits with 1 if the body would be refused."
         },
         footer = {"", "Example:", "  ./tocsin webhook preview aws alarm.json"})
+@WorkingFolder(WorkingFolder.Of.SERVICE)
 final class WebhookPreviewCommand extends Subcommand {
     private static final int NAME_WIDTH = 12;
 
@@ -87,7 +90,7 @@ final class WebhookPreviewCommand extends Subcommand {
 
     /** One byte more than a body may have, so that a larger one is refused. */
     private byte[] body() {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = Files.newInputStream(ServiceFiles.ofCaller(file))) {
             return in.readNBytes(BodyReader.MOST_BYTES + 1);
         } catch (IOException unreadable) {
             throw Exit.failure(file + ": " + FileErrors.reason(unreadable));

@@ -8,6 +8,7 @@ import io.tocsin.Slow;
 import io.tocsin.cli.CliFixture.Result;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
+import io.tocsin.it.LocalAppliance;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
@@ -41,13 +42,14 @@ class AddPersonTest {
     private SmallSite site;
 
     @BeforeEach
-    void start(@TempDir Path home) throws IOException {
+    void start(@TempDir Path home) throws Exception {
         site = new SmallSite(home);
         Path escalation = Files.createDirectories(site.rules.resolve("escalation"));
         for (String file : new String[] {"ladder_critical.drl", "ladder_warning.drl"}) {
             Files.copy(Path.of("rules/escalation", file), escalation.resolve(file));
         }
         KeptRules.keep(site.rules);
+        TestStores.sqlite(home.resolve("data")).close();
         site.cli.env.put("TOCSIN__STORE__URL", "sqlite:" + home.resolve("data/tocsin.db"));
         site.config(NEW);
         site.serve(
@@ -199,6 +201,67 @@ class AddPersonTest {
                 + "oncall: {people: {ann: {receivers: old-phone}}, rotas: {oncall: {people: ann}}}\n");
         choose("ann", "old-phone after 5m", null);
         assertThat(refusedToAdd("ann")).contains("ann-phone would never ring again", "oncall ways ann --reset");
+    }
+
+    private String annWithAPhoneThatIsNotHersYet() {
+        return NEW + "receivers:\n" + phone("ann", ", alerts: critical") + phone("old", "")
+                + "oncall: {people: {ann: {receivers: old-phone}}, rotas: {oncall: {people: ann}}}\n";
+    }
+
+    @Test
+    void configurationOfTheServiceLeadsToItsData() throws Exception {
+        choose("ann", "old-phone", null);
+        site.cli.env.remove("TOCSIN__STORE__URL");
+        Path data = Files.move(
+                site.home.resolve("data"),
+                Files.createDirectories(site.home.resolve("var/lib")).resolve("tocsin"));
+        site.config(annWithAPhoneThatIsNotHersYet());
+        assertThat(run("add ntfy " + topic("ann") + " --person ann --data " + data, 1))
+                .contains("would never ring again");
+
+        Path file = Files.copy(
+                site.file,
+                Files.createDirectories(site.home.resolve("etc/tocsin/config")).resolve("tocsin.yaml"));
+        assertThat(site.cli
+                        .run("add", "ntfy", topic("ann"), "--person=ann", "--config=" + file)
+                        .err())
+                .contains("would never ring again");
+    }
+
+    @Test
+    void runningMemberIsAskedIfItsDataIsElsewhere(@TempDir Path elsewhere) throws Exception {
+        site.config(annWithAPhoneThatIsNotHersYet());
+        site.cli.env.put("TOCSIN__STORE__URL", "sqlite:" + site.home.resolve("none.db"));
+        try (LocalAppliance tocsin = new LocalAppliance(elsewhere, site.rules)
+                .config(annWithAPhoneThatIsNotHersYet())
+                .start()) {
+            String add = "add ntfy " + topic("ann") + " --person ann --dry-run --url " + tocsin.url();
+            assertThat(run(add, 0)).contains("\"alerts\" is removed");
+            assertThat(tocsin.run("oncall", "ways", "ann", "old-phone").code()).isZero();
+            assertThat(run(add, 1)).contains("would never ring again");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"missing.db", "damaged.db"})
+    void commandThatCanReadNeitherStoreNorMemberTakesNoRouteAway(String database) throws Exception {
+        site.config(annWithAPhoneThatIsNotHersYet());
+        Files.writeString(site.home.resolve("damaged.db"), "this is no database");
+        site.cli.env.put("TOCSIN__STORE__URL", "sqlite:" + site.home.resolve(database));
+        assertThat(refusedToAdd("ann")).contains("ann-phone would lose its own alerts", database, "--data");
+        assertThat(run("remove --person ann", 1)).contains(database);
+        assertThat(site.file).hasContent(annWithAPhoneThatIsNotHersYet());
+
+        assertThat(run("add ntfy " + topic("new") + " --person ann --name new", 1))
+                .contains("new may stay silent");
+        assertThat(site.config()).contains("alerts: critical", "new:");
+    }
+
+    @Test
+    void peopleAreAddedBeforeTheFirstStart() throws Exception {
+        site.config(NEW + "receivers:\n" + phone("ann", ", alerts: critical"));
+        site.cli.env.put("TOCSIN__STORE__URL", "sqlite:" + site.home.resolve("none.db"));
+        assertThat(add("ann") + add("bob")).doesNotContain("unknown");
     }
 
     @Test

@@ -20,11 +20,8 @@ import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.StoredWays;
-import io.tocsin.oncall.service.StoredPeople;
 import io.tocsin.oncall.service.StoredRotas;
 import io.tocsin.silence.SilenceIndex;
-import io.tocsin.store.RotaLookup;
-import io.tocsin.store.StoreException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -64,22 +61,9 @@ final class ConfiguredRouting {
         member.replaceWays(ways == null ? Map.of() : ways);
     }
 
-    /** Reads the store, so it blocks. */
-    static ConfiguredRouting of(LoadedConfig config, Instant now) {
-        OnCallSettings onCall = config.settings().onCall();
-        Instant second = now.truncatedTo(ChronoUnit.SECONDS);
-        try {
-            Map<String, String> documents = RotaLookup.readAll(config.settings().store());
-            return new ConfiguredRouting(
-                    config,
-                    onCall,
-                    new StoredRotas(documents.get(RotaLookup.ROTAS)),
-                    StoredPeople.ways(documents),
-                    second);
-        } catch (StoreException unreadable) {
-            // all counts as it is written, as in route test; an edit must be possible while the database is down
-            return new ConfiguredRouting(config, onCall, new StoredRotas(null), null, second);
-        }
+    static ConfiguredRouting of(LoadedConfig config, StoredOnCall stored, Instant now) {
+        return new ConfiguredRouting(
+                config, config.settings().onCall(), stored.rotas(), stored.ways(), now.truncatedTo(ChronoUnit.SECONDS));
     }
 
     /** That of another configuration, with the same store. */

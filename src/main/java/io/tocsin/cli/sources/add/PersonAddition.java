@@ -76,10 +76,11 @@ public final class PersonAddition {
     }
 
     /** Changes the edit. Compiles the rules, so it blocks. Ends the command if a critical alert would be paged later. */
-    public ReceiverAddition.Plan plan(Instant now) {
+    public ReceiverAddition.Plan plan(RunningMember member, Instant now) {
         lines.clear();
         notes.clear();
-        ConfiguredRouting before = ConfiguredRouting.of(edit.loaded(), now);
+        StoredOnCall stored = StoredOnCall.read(edit.loaded().settings(), member, person);
+        ConfiguredRouting before = ConfiguredRouting.of(edit.loaded(), stored, now);
         refuseOtherOwner(before.configured());
         String receiver = addition.enterWithoutRoute(usualName());
         refuseTakenName(before.configured(), receiver);
@@ -94,6 +95,12 @@ public final class PersonAddition {
         }
         ConfiguredRouting after = before.under(edit.checked());
         refuseSideEffects(before, after, receiver);
+        if (!withOwnRoute(after.onCall()).containsAll(withOwnRoute(before.onCall()))) {
+            stored.requireFor(receiver + " would lose its own alerts");
+        }
+        if (stored.problem() != null) {
+            notes.add("warning: " + receiver + " may stay silent: " + stored.problem() + ". " + StoredOnCall.REMEDY);
+        }
         try (RuleSet rules =
                 ReceiverAddition.rules(after.config().settings().rules().path())) {
             FirstPages pages = new FirstPages(rules, before, after);
@@ -106,7 +113,11 @@ public final class PersonAddition {
             summary = new DutySummary(rules, after, person, after.rotasOf(person));
             advise(rules, after, receiver, pages.reach(receiver));
             return new ReceiverAddition.Plan(
-                    receiver, after.config(), summary.critical(), String.join("\n", lines), pages.reach(receiver));
+                    receiver,
+                    after.config(),
+                    summary.critical(),
+                    String.join("\n", lines),
+                    pages.reach(receiver) && stored.problem() == null);
         }
     }
 

@@ -41,13 +41,15 @@ public final class PersonRemoval {
     }
 
     /** Changes the edit. Compiles the rules, so it blocks. Ends the command if the person is unknown, or still needed. */
-    public Outcome remove(Instant now) {
-        ConfiguredRouting before = ConfiguredRouting.of(edit.loaded(), now);
+    public Outcome remove(RunningMember member, Instant now) {
+        StoredOnCall stored = StoredOnCall.read(edit.loaded().settings(), member, person);
+        ConfiguredRouting before = ConfiguredRouting.of(edit.loaded(), stored, now);
         Set<String> people = before.configured().people();
         if (!people.contains(person)) {
             throw Exit.negative(edit.file() + " has no person " + Text.cut(person, 80)
                     + (people.isEmpty() ? "" : "; configured: " + String.join(", ", people)));
         }
+        stored.requireFor("others would have to take the pages of " + person);
         try (RuleSet rules =
                 ReceiverAddition.rules(edit.loaded().settings().rules().path())) {
             Map<String, String> named = namedIn(rules);
