@@ -239,7 +239,7 @@ public final class Appliance implements AutoCloseable {
     }
 
     private RuleSet loadRules() {
-        CompiledRuleCache.useFolder(settings.store().data().resolve("compiled"));
+        CompiledRuleCache.useFolder(settings.store().data().resolve(CompiledRuleCache.IN_DATA));
         try {
             return reload.load();
         } catch (RuleProblems problems) {

@@ -46,7 +46,7 @@ public final class SqlStore implements Store {
     private static final String DELETE_FILES = "DELETE FROM rule_file";
     private static final String RULE_FILE =
             "INSERT INTO rule_file (hash, name, content) VALUES (?, ?, ?) ON CONFLICT (hash, name) DO NOTHING";
-    private static final String LAST_FILES = """
+    static final String LAST_FILES = """
             SELECT name, content FROM rule_file WHERE hash = (
                 SELECT rule_set.hash FROM rule_set WHERE EXISTS (SELECT 1 FROM rule_file f WHERE f.hash = rule_set.hash)
                 ORDER BY saved_at DESC, rule_set.hash LIMIT 1)""";

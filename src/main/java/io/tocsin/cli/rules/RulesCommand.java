@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.cli.command.ApiClient;
 import io.tocsin.cli.command.RemoteCommand;
 import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Columns;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Parameters;
             RulesCommand.Show.class,
             RulesDiffCommand.class,
             RulesUpdateCommand.class,
+            RulesCompileCommand.class,
             RulesPullCommand.class,
             RulesPushCommand.class
         },
@@ -63,6 +65,7 @@ public final class RulesCommand extends RemoteCommand {
     }
 
     /** Common options of both subcommands. */
+    @WorkingFolder(WorkingFolder.Of.SERVICE)
     abstract static class RulesSubcommand extends Subcommand {
 
         @Option(names = "--rules", paramLabel = "DIR", description = "Rules folder. Default: rules.")

@@ -118,7 +118,7 @@ final class Guards {
         Map<String, String> last = isEdit && !(inForce.isEmpty() && edited.isEmpty()) ? store.lastRules() : Map.of();
         List<RuleProblem> errors = List.of();
         if (!last.isEmpty() && !last.equals(files.texts())) {
-            try (RuleSet before = RuleSet.of(last.containsKey(RuleReload.SHIPPED) ? RuleReload.shippedFiles() : last)) {
+            try (RuleSet before = RuleSet.of(RuleReload.textsOf(last))) {
                 errors = judge(before, files, false).stream()
                         .filter(one -> !one.warning())
                         .toList();

@@ -112,6 +112,11 @@ public final class RuleReload implements AutoCloseable {
         return first;
     }
 
+    /** The texts by file name that {@link Store#lastRules} stands for, which may be a mark for the shipped ones. */
+    public static Map<String, String> textsOf(Map<String, String> last) {
+        return last.containsKey(SHIPPED) ? shippedFiles() : last;
+    }
+
     /**
      * Returns the loaded rules, unless they were edited since the last run and break a guard. Shared rules are left to
      * {@link #share}, which knows their guards. Blocks.

@@ -22,6 +22,9 @@ import org.drools.modelcompiler.CanonicalKieModule;
  * modules that this process uses, the jar with the {@linkplain ShippedRuleModule shipped rules}, and a {@link ModuleFolder}.
  */
 public final class CompiledRuleCache {
+    /** The name of the folder of compiled rules within a data folder. */
+    public static final String IN_DATA = "compiled";
+
     /** Overrides the folder, so that the processes of a test run share one; empty for none. */
     private static final String FIXED = System.getProperty("tocsin.compiled", "");
 
@@ -79,6 +82,30 @@ public final class CompiledRuleCache {
         }
     }
 
+    /**
+     * Keeps compiled rules in the data folder of a member from now on, for its next start.
+     *
+     * @throws IOException if the folder is missing, or belongs to another user, whose member would ignore the files
+     */
+    public static void useFolderOfMember(Path data) throws IOException {
+        if (!Files.isDirectory(data)) {
+            throw new IOException(data + ": no such data folder; name that of the running Tocsin with --data");
+        }
+        Path place = data.resolve(IN_DATA);
+        Path existing = Files.exists(place) ? place : data;
+        if (!ModuleFolder.isOwn(existing)) {
+            String owner = Files.getOwner(existing).getName();
+            throw new IOException(existing + " belongs to " + owner
+                    + ", who would ignore what another user compiles; run the command with sudo -u " + owner);
+        }
+        useFolder(place);
+    }
+
+    /** Why compiled rules could not be written to the present folder; empty if all were. */
+    public static Optional<String> writeFailure() {
+        return Optional.ofNullable(folder).map(ModuleFolder::writeFailure);
+    }
+
     static RuleCompiler.Result compile(Map<String, String> texts) {
         RuleCompiler.Result result = compile(texts, new ArrayList<>(LOADED), folder);
         LOADED.addAll(result.modules());
@@ -108,7 +135,7 @@ public final class CompiledRuleCache {
         return result;
     }
 
-    /** Identifies this build of Tocsin and the Java that runs it; null if that is impossible. */
+    /** Identifies this build of Tocsin and the release of Java, whose patches change no class format; null if that is impossible. */
     private static String build() {
         try {
             return build(code(CompiledRuleCache.class));
@@ -123,7 +150,7 @@ public final class CompiledRuleCache {
             return (Files.isRegularFile(code)
                             ? Files.getLastModifiedTime(code) + " " + Files.size(code)
                             : newest(code) + " " + code(CanonicalKieModule.class))
-                    + " " + Runtime.version();
+                    + " " + Runtime.version().feature();
         } catch (IOException | URISyntaxException unknown) {
             return null;
         }

@@ -37,6 +37,7 @@ final class ModuleFolder {
     private final Path place;
     private final Path within;
     private final String build;
+    private volatile String writeFailure;
 
     /**
      * @param within a folder above the place; those between them are created when needed, but not this one
@@ -129,6 +130,7 @@ final class ModuleFolder {
                         place, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             }
             if (!isPrivate(place)) {
+                writeFailure = place + " must belong to this user, and no other may write to it";
                 return;
             }
             Path part = Files.createTempFile(place, "part", "");
@@ -141,8 +143,13 @@ final class ModuleFolder {
             deleteOldest();
         } catch (IOException | UnsupportedOperationException notKept) {
             // the next start compiles again
-            return;
+            writeFailure = place + " cannot be written: " + notKept.getMessage();
         }
+    }
+
+    /** Why a module was not kept; null if all were. */
+    String writeFailure() {
+        return writeFailure;
     }
 
     /** Makes the modules of a rule set as new as the newest of them, so that many edits do not push the default rules out. */

@@ -180,6 +180,7 @@ class RollbackIT {
 
     private void upgrade() throws IOException {
         unpack("tocsin-VERSION", JAR);
+        run(upgrade.block("rules compile"));
         tocsin.terminate();
         tocsin.type(upgrade.block("cd tocsin-VERSION")).awaitReady();
     }
