@@ -32,6 +32,10 @@ cp "$target/tocsin-$version.cdx.json" "$out/manual/third-party/tocsin.cdx.json"
 # the user of the image must be able to read these classes, whatever the umask of this build
 chmod -R a+rX "$out/echo"
 
+mkdir -p "$out/deb/usr/share/tocsin/lib"
+"$java/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$target/tocsin.jar" io.tocsin.cli.ServiceCommands \
+  >"$out/deb/usr/share/tocsin/lib/service-commands"
+
 doc=$out/deb/usr/share/doc/tocsin
 mkdir -p "$doc" "$out/deb/usr/share/man/man1" "$out/deb/usr/share/bash-completion/completions"
 sed 1d "$out/system/completion" >"$out/deb/usr/share/bash-completion/completions/tocsin"

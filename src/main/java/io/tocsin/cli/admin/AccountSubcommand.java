@@ -5,6 +5,7 @@ import io.tocsin.api.access.AccountChanges.Summary;
 import io.tocsin.api.access.AccountsSettings;
 import io.tocsin.cli.command.ConfigOptions;
 import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.ServerTimes;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The base of the commands that read or change the file of users, or that of tokens. */
+@WorkingFolder(WorkingFolder.Of.SERVICE)
 abstract class AccountSubcommand extends Subcommand {
     @Option(
             names = "--file",

@@ -6,6 +6,7 @@ import io.tocsin.cli.admin.backup.BackupException;
 import io.tocsin.cli.admin.backup.BackupWriter;
 import io.tocsin.cli.admin.backup.DumpCommand;
 import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Parameters;
                     + " its owner can read it."
         },
         footer = {"", "Example:", "  ./tocsin backup tocsin-backup.zip"})
+@WorkingFolder(WorkingFolder.Of.CALLER)
 public final class BackupCommand extends Subcommand {
     /** So many files of one folder are named, and more are only counted. */
     private static final int NAMED_FILES = 4;

@@ -5,6 +5,7 @@ import io.tocsin.cli.admin.expose.Exposure;
 import io.tocsin.cli.command.ApiOption;
 import io.tocsin.cli.command.ConfigOptions;
 import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.sources.add.ConfigEdit;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Parameters;
             "  ./tocsin expose tocsin.example.org --cert fullchain.pem --key privkey.pem",
             "  ./tocsin expose 192.0.2.7 --admin ann --password-file password --yes"
         })
+@WorkingFolder(WorkingFolder.Of.SERVICE)
 public final class ExposeCommand extends Subcommand {
     @Parameters(paramLabel = "NAME", description = "Name or IP address under which others reach this machine.")
     private String name;

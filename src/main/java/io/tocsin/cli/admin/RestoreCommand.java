@@ -8,6 +8,7 @@ import io.tocsin.cli.admin.backup.FileLocations;
 import io.tocsin.cli.admin.backup.Restore;
 import io.tocsin.cli.admin.backup.RestorePlan;
 import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.Table;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Parameters;
             "Use the same options and environment variables as for run. Existing files that differ are renamed."
         },
         footer = {"", "Example:", "  ./tocsin restore tocsin-backup.zip"})
+@WorkingFolder(WorkingFolder.Of.CALLER)
 public final class RestoreCommand extends Subcommand {
     @Parameters(paramLabel = "FILE", description = "The backup.")
     private Path file;

@@ -6,6 +6,7 @@ import io.tocsin.cli.command.ApiClient;
 import io.tocsin.cli.command.ApiOption;
 import io.tocsin.cli.command.ConfigOptions;
 import io.tocsin.cli.command.RemoteCommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.config.Settings;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Parameters;
             "Without an open alert or a running member, it shows a sample alert."
         },
         footer = {"", "Examples:", "  ./tocsin notify preview slack", "  ./tocsin notify preview slack --alert 3f2a"})
+@WorkingFolder(WorkingFolder.Of.SERVICE)
 final class NotifyPreviewCommand extends RemoteCommand {
     private static final List<String> SEVERITIES = List.of("info", "warning", "critical");
     private static final int MOST_ALERTS = 1000;

@@ -6,6 +6,7 @@ import io.tocsin.cli.command.CommandGroup;
 import io.tocsin.cli.command.ConfigOptions;
 import io.tocsin.cli.command.RemoteCommand;
 import io.tocsin.cli.command.Reply;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.LineBreaks;
@@ -94,6 +95,7 @@ public final class RouteCommand extends CommandGroup {
                 "  ./tocsin route test team=shop --at \"sat 03:00\"",
                 "  ./tocsin route test db-1 --live"
             })
+    @WorkingFolder(WorkingFolder.Of.SERVICE)
     static final class Test extends RemoteCommand {
         @Parameters(
                 paramLabel = "NAME=VALUE|NODE",

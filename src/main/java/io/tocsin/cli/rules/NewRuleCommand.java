@@ -2,6 +2,7 @@ package io.tocsin.cli.rules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.Table;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Parameters;
                     + " kinds."
         },
         footer = {"", "Examples:", "  ./tocsin new rule --list", "  ./tocsin new rule threshold queue_depth"})
+@WorkingFolder(WorkingFolder.Of.SERVICE)
 final class NewRuleCommand extends Subcommand {
     @Parameters(
             index = "0",

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.cli.command.AlertIds;
 import io.tocsin.cli.command.RemoteCommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.Table;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Option;
                     + " It is written to the folder guards below the rules. Existing files are not overwritten."
         },
         footer = {"", "Example:", "  ./tocsin new scenario --from 3f2a --noise"})
+@WorkingFolder(WorkingFolder.Of.SERVICE)
 final class NewScenarioCommand extends RemoteCommand {
     @Option(names = "--from", required = true, paramLabel = "ALERT", description = "Alert id, or its unique beginning.")
     private String from;

@@ -3,6 +3,7 @@ package io.tocsin.cli.rules;
 import io.tocsin.cli.command.ConfigOptions;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Parameters;
             "Example:",
             "  ./tocsin replay --rules rules.new --against rules data/recordings"
         })
+@WorkingFolder(WorkingFolder.Of.CALLER)
 public final class ReplayCommand extends Subcommand {
     @Parameters(
             arity = "1..*",

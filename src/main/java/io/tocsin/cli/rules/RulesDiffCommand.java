@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.AnsiStyle;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Option;
             "Lines with - are shipped, lines with + are yours. Exits with 1 if there is a difference."
         },
         footer = {"", "Example:", "  ./tocsin rules diff"})
+@WorkingFolder(WorkingFolder.Of.SERVICE)
 final class RulesDiffCommand extends Subcommand {
     private static final int CONTEXT = 3;
 

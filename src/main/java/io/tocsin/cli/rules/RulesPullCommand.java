@@ -3,6 +3,7 @@ package io.tocsin.cli.rules;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.cli.command.RemoteCommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.config.share.RuleTree;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Option;
             "A copy of each file that is replaced or removed is kept in a hidden folder below it. Drafts stay."
         },
         footer = {"", "Examples:", "  ./tocsin rules pull", "  ./tocsin rules pull --url https://tocsin.example.org"})
+@WorkingFolder(WorkingFolder.Of.CALLER)
 final class RulesPullCommand extends RemoteCommand {
     /** The route with the files in force. */
     static final String FILES = "/api/v1/rule-files";

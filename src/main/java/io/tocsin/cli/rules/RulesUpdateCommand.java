@@ -3,6 +3,7 @@ package io.tocsin.cli.rules;
 import io.tocsin.cli.command.ConfigOptions;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.command.RemoteCommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.rules.update.DefaultFiles;
 import io.tocsin.cli.rules.update.Installation;
@@ -52,6 +53,7 @@ import picocli.CommandLine.Option;
             "  ./tocsin rules update --take rules/threshold/disk.drl",
             "  ./tocsin rules update --base rules/nginx/nginx.csv=9ca00f9b"
         })
+@WorkingFolder(WorkingFolder.Of.SERVICE)
 final class RulesUpdateCommand extends RemoteCommand {
     @Option(names = "--dry-run", description = "Only show what would change.")
     private boolean dryRun;

@@ -2,6 +2,7 @@ package io.tocsin.cli.rules;
 
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Parameters;
             "Explains each failure on a timeline. Exits with 1 if a case fails."
         },
         footer = {"", "Examples:", "  ./tocsin test", "  ./tocsin test rules/threshold/memory.scenario.yaml --watch"})
+@WorkingFolder(WorkingFolder.Of.SERVICE_UNLESS_GIVEN_FILES)
 public final class TestCommand extends Subcommand {
     @Parameters(
             arity = "0..*",

@@ -3,6 +3,7 @@ package io.tocsin.cli.rules;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tocsin.cli.command.RemoteCommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.rules.tune.CannotReplay;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Parameters;
             "  ./tocsin tune memory_usage --diff | patch -p0",
             "  ./tocsin tune queue_depth_high --limit 1500"
         })
+@WorkingFolder(WorkingFolder.Of.SERVICE)
 public final class TuneCommand extends RemoteCommand {
     @Parameters(paramLabel = "ALERT_TYPE", description = "Type of the alerts, such as memory_usage.")
     private String alertType;

@@ -6,6 +6,7 @@ import io.tocsin.api.access.AccountsSettings;
 import io.tocsin.cli.command.ConfigOptions;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.AnsiStyle;
 import io.tocsin.cli.output.Columns;
 import io.tocsin.cli.output.Exit;
@@ -62,6 +63,7 @@ import picocli.CommandLine.Parameters;
             "  ./tocsin check rules/threshold/memory.drl",
             "  ./tocsin check --show"
         })
+@WorkingFolder(WorkingFolder.Of.SERVICE_UNLESS_GIVEN_FILES)
 public final class CheckCommand extends Subcommand {
     private static final List<String> RULES = List.of(".drl", ".csv");
     private static final String SCENARIO = ".scenario.yaml";
@@ -80,7 +82,8 @@ public final class CheckCommand extends Subcommand {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Data folder with the rotas in force and the known nodes. Default: data.")
+            description =
+                    "Data folder with the rotas in force and the known nodes. Default: data, or /var/lib/tocsin for the service.")
     private Path data;
 
     @Mixin

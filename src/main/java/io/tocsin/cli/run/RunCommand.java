@@ -2,6 +2,7 @@ package io.tocsin.cli.run;
 
 import io.tocsin.cli.command.ConfigOptions;
 import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.config.ConfigProblem;
 import io.tocsin.config.ConfigProblems;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Option;
             "With -o json, the log is JSON. Exits with 2 if it cannot start."
         },
         footer = {"", "Examples:", "  ./tocsin run", "  ./tocsin run --data /var/lib/tocsin --set http.port=8700"})
+@WorkingFolder(WorkingFolder.Of.CALLER)
 public final class RunCommand extends Subcommand {
     @Mixin
     private ConfigOptions config;

@@ -2,6 +2,7 @@ package io.tocsin.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.cli.ServiceCommands;
 import io.tocsin.it.PackagedJar;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** In which folder the launcher of the Debian package runs a command. This Java prints its folder and its arguments. */
 class ServiceFolderTest {
     private static final long COMPLETE_JAR = 6_000_000;
+    private static final List<String> COMMANDS = ServiceCommands.lines();
 
     private Path program;
     private Path service;
@@ -35,17 +37,35 @@ class ServiceFolderTest {
         Files.writeString(java, "#!/bin/sh\npwd -P\nprintf '%s\\n' \"$@\"\n");
         assertThat(java.toFile().setExecutable(true)).isTrue();
         Path jar = Files.createDirectories(program.resolve("lib")).resolve("tocsin.jar");
+        Files.write(jar.resolveSibling("service-commands"), COMMANDS);
         try (RandomAccessFile file = new RandomAccessFile(jar.toFile(), "rw")) {
             file.setLength(COMPLETE_JAR);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"check", "add mine", "rules update", "test rules/site", "test --junit mine"})
+    @ValueSource(
+            strings = {
+                "check",
+                "add mine",
+                "rules update",
+                "test rules/site",
+                "test --junit mine",
+                "webhook preview aws mine",
+                "rules compile",
+                "user add ann",
+                "route test"
+            })
     void commandWithoutAFolderUsesThatOfTheServiceAndSaysSo(String words) {
         PackagedJar.Result result = run(words);
         assertThat(result.out().lines()).startsWith(service.toString());
         assertThat(result.err()).isEqualTo("tocsin: using " + service + ", the folder of the service\n");
+    }
+
+    @Test
+    void commandsLearnTheFolderInWhichTheyDoNotRun() {
+        assertThat(run("webhook preview aws mine").out().lines()).contains("-Dtocsin.caller=" + home);
+        assertThat(run("key create").out().lines()).startsWith(home.toString()).contains("-Dtocsin.service=" + service);
     }
 
     @Test
