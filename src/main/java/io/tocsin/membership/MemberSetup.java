@@ -5,6 +5,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -50,8 +51,13 @@ public record MemberSetup(
 
     /** What it has and another has not, such as {@code receiver ann-phone} and {@code person ann}. */
     public List<String> beyond(MemberSetup other) {
+        // nobody has written ann/push into a file: it comes with the person
+        Set<String> written = new HashSet<>(receivers);
+        people.stream()
+                .filter(person -> !other.people.contains(person))
+                .forEach(person -> written.removeIf(name -> name.startsWith(person + "/")));
         return Stream.of(
-                        beyond("receiver", receivers, other.receivers),
+                        beyond("receiver", written, other.receivers),
                         beyond("person", people, other.people),
                         beyond("rota", rotas, other.rotas),
                         Stream.of("the watchdog").filter(any -> watchdog && !other.watchdog))
