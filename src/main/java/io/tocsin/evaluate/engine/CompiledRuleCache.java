@@ -99,6 +99,7 @@ public final class CompiledRuleCache {
                     + ", who would ignore what another user compiles; run the command with sudo -u " + owner);
         }
         useFolder(place);
+        folder = folder == null ? null : folder.anew();
     }
 
     /** Why compiled rules could not be written to the present folder; empty if all were. */

@@ -10,7 +10,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
@@ -147,6 +146,11 @@ final class ModuleFolder {
         }
     }
 
+    /** The same folder, without the failures so far. */
+    ModuleFolder anew() {
+        return new ModuleFolder(place, within, build);
+    }
+
     /** Why a module was not kept; null if all were. */
     String writeFailure() {
         return writeFailure;
@@ -169,11 +173,13 @@ final class ModuleFolder {
     }
 
     private void deleteOldest() throws IOException {
-        record Module(Path file, FileTime time, long size) {}
+        record Module(Path file, long time, long size) {}
         List<Module> modules = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(place, "*" + SUFFIX)) {
             for (Path file : files) {
-                modules.add(new Module(file, Files.getLastModifiedTime(file), Files.size(file)));
+                // these are 0 for a file that another process has deleted meanwhile
+                modules.add(new Module(
+                        file, file.toFile().lastModified(), file.toFile().length()));
             }
         }
         modules.sort(Comparator.comparing(Module::time).reversed());

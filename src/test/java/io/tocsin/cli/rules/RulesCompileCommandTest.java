@@ -28,7 +28,8 @@ class RulesCompileCommandTest {
     void brokenRuleIsNamedWithWhatAStartWouldDo(@TempDir Path unused) throws IOException {
         Path rules = EditedRules.only(home.resolve("rules"), "threshold/memory").folder();
         try (LocalAppliance tocsin = new LocalAppliance(home, rules).start()) {
-            assertThat(compile(tocsin.data()).code()).isZero();
+            CliFixture.Result sound = compile(tocsin.data());
+            assertThat(sound.code()).as(sound.err()).isZero();
             tocsin.stop();
 
             Files.writeString(rules.resolve("broken.drl"), "rule \"broken\" when NoSuchFact() then end\n");
