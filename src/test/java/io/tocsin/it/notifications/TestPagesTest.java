@@ -75,6 +75,7 @@ class TestPagesTest {
                 node=of-bob,bob,0s,never
                 node=of-team,team,0s,never
                 alertname=disk,oncall,0s,never
+                alertname=test,oncall,0s,never
                 """);
         Files.writeString(
                 folder.resolve("tocsin.yaml"),
