@@ -377,7 +377,7 @@ public final class Appliance implements AutoCloseable {
                 onCall.get(),
                 monitor.storedSilences(),
                 present.sources().checkIns().values().stream()
-                        .map(CheckInSettings::labelsWithCluster)
+                        .map(CheckInSettings::labelsWithPlace)
                         .toList(),
                 members.setupDifferences(),
                 members.withoutSetup(),

@@ -64,10 +64,11 @@ public record CheckInSettings(
         this(every, cron, zone, grace, node, cluster, severity, Map.of());
     }
 
-    /** Its labels, with the name of its cluster under {@code cluster} unless it has a label of that name. */
-    public Map<String, String> labelsWithCluster() {
+    /** Its labels, with the name of its cluster under {@code cluster}, and that of its node, or an empty one, under {@code node}. */
+    public Map<String, String> labelsWithPlace() {
         Map<String, String> all = new TreeMap<>(labels);
-        all.putIfAbsent("cluster", clusterName());
+        all.put("cluster", clusterName());
+        all.put("node", node == null ? "" : node);
         return all;
     }
 

@@ -60,7 +60,7 @@ public final class PagingReport implements StatusReport {
      *
      * @param recipients the receivers, people and rotas
      * @param silences the stored ones
-     * @param jobs the labels of each configured job, with {@code cluster}; a monitor knows them only once the job has run on a node
+     * @param jobs the labels of each configured job, with {@code cluster} and {@code node}; a monitor knows them only once the job has run on a node
      * @param differences the members whose configuration differs
      * @param older {@code host:port} of the members whose release does not say how they differ
      * @param watchdog whether one is configured
@@ -174,7 +174,7 @@ public final class PagingReport implements StatusReport {
             return Future.succeededFuture(List.of());
         }
         return queries.ask(Query.clusters())
-                .compose(clusters -> queries.ask(Query.labelSets(List.copyOf(names)))
+                .compose(clusters -> queries.ask(Query.labelSets(List.copyOf(names), present.jobs()))
                         .compose(found -> {
                             Map<String, JsonArray> byCluster = new HashMap<>();
                             objects(found)
@@ -195,7 +195,9 @@ public final class PagingReport implements StatusReport {
     private static List<Map<String, String>> mostCommonFirst(
             Map<String, JsonArray> byCluster, Set<String> names, List<Map<String, String>> jobs) {
         Map<Map<String, String>, Integer> counts = new HashMap<>();
-        jobs.forEach(labels -> counts.merge(only(names, labels), 1, Integer::sum));
+        jobs.stream()
+                .filter(job -> !byCluster.containsKey(job.get("cluster")))
+                .forEach(labels -> counts.merge(only(names, labels), 1, Integer::sum));
         byCluster.forEach((cluster, sets) -> {
             objects(sets)
                     .forEach(one -> counts.merge(

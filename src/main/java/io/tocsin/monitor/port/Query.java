@@ -151,8 +151,14 @@ public record Query<R>(Class<R> result, JsonObject json) {
     }
 
     /** For each cluster, the sets of labels of what it watches as {@code {cluster, sets: [{labels, count}]}}, without labels of other names than these. */
-    public static Query<JsonArray> labelSets(List<String> names) {
-        return of(JsonArray.class, "label-sets").with("names", new JsonArray(names));
+    public static Query<JsonArray> labelSets(List<String> names, List<Map<String, String>> jobs) {
+        return of(JsonArray.class, "label-sets")
+                .with("names", new JsonArray(names))
+                .with(
+                        "jobs",
+                        new JsonArray(jobs.stream()
+                                .map(job -> new JsonObject(Map.copyOf(job)))
+                                .toList()));
     }
 
     /** The health of a cluster. */

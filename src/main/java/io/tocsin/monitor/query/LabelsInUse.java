@@ -1,5 +1,6 @@
 package io.tocsin.monitor.query;
 
+import java.util.stream.Stream;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Reading;
@@ -17,28 +18,41 @@ import java.util.Set;
 final class LabelsInUse {
     private LabelsInUse() {}
 
-    /** @param names the labels that matter, among which {@code cluster} may be */
-    static JsonArray of(Collection<ClusterMonitor> monitors, JsonArray names) {
+    /**
+     * @param names the labels that matter, among which {@code cluster} may be
+     * @param jobs the labels of each configured job, with {@code cluster} and {@code node}
+     */
+    static JsonArray of(Collection<ClusterMonitor> monitors, JsonArray names, JsonArray jobs) {
         JsonArray all = new JsonArray();
         for (ClusterMonitor monitor : monitors) {
             Map<Map<String, Object>, Integer> counts = new HashMap<>();
-            for (String node : watchedNodes(monitor)) {
-                List<Map<String, String>> sets =
-                        monitor.session().sources().labels().of(node);
-                for (Map<String, String> labels :
-                        sets == null || sets.isEmpty() ? List.of(Map.<String, String>of()) : sets) {
-                    Map<String, Object> read = new HashMap<>(labels);
-                    read.put("cluster", monitor.cluster());
-                    read.keySet().removeIf(name -> !names.contains(name));
-                    counts.merge(read, 1, Integer::sum);
-                }
-            }
+            Stream.concat(
+                            watchedNodes(monitor).stream()
+                                    .map(node -> JsonObject.of("cluster", monitor.cluster(), "node", node)),
+                            jobs.stream()
+                                    .map(JsonObject.class::cast)
+                                    .filter(job -> monitor.cluster().equals(job.getString("cluster"))))
+                    .flatMap(own -> withThoseOfItsNode(own, monitor))
+                    .forEach(labels -> {
+                        labels.keySet().removeIf(name -> !names.contains(name));
+                        counts.merge(labels, 1, Integer::sum);
+                    });
             JsonArray sets = new JsonArray();
             counts.forEach(
                     (labels, count) -> sets.add(JsonObject.of("labels", new JsonObject(labels), "count", count)));
             all.add(JsonObject.of("cluster", monitor.cluster(), "sets", sets));
         }
         return all;
+    }
+
+    /** One set for each on which the sources of the node disagree. */
+    private static Stream<Map<String, Object>> withThoseOfItsNode(JsonObject own, ClusterMonitor monitor) {
+        List<Map<String, String>> sets = monitor.session().sources().labels().of(own.getString("node"));
+        return (sets == null || sets.isEmpty() ? Stream.of(Map.<String, String>of()) : sets.stream()).map(ofNode -> {
+            Map<String, Object> labels = new HashMap<>(ofNode);
+            labels.putAll(own.getMap());
+            return labels;
+        });
     }
 
     private static Set<String> watchedNodes(ClusterMonitor monitor) {

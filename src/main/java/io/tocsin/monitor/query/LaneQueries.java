@@ -54,7 +54,8 @@ public final class LaneQueries {
             case "incident" -> ofIncident(monitors.values(), query.getString("incident_id"));
             case "notified" -> NotifiedAlerts.of(monitors.values(), query);
             case "team-choices" -> teamChoices(monitors.values(), query.getString("name", ""));
-            case "label-sets" -> LabelsInUse.of(monitors.values(), query.getJsonArray("names"));
+            case "label-sets" ->
+                LabelsInUse.of(monitors.values(), query.getJsonArray("names"), query.getJsonArray("jobs"));
             case "tally" -> countOpenAlerts(monitors.values());
             case "silenced" -> SilencedAlerts.of(monitors.values(), query);
             case "figures" -> PresentFigures.of(monitors, query);

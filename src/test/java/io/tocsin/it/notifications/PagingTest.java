@@ -95,8 +95,8 @@ class PagingTest {
     void jobThatHasNeverRunUsesItsRoute() throws IOException {
         start(
                 "team=db,ann\n",
-                "collect: {checkins: {backup: {every: 1h, labels: {team: ops}}}}\nwatchdog: {url: '" + other.url("beat")
-                        + "'}");
+                "collect: {checkins: {backup: {every: 1h, labels: {team: ops}}, dump: {every: 1h, node: db-1}}}\nwatchdog: {url: '"
+                        + other.url("beat") + "'}");
         watch("db", "healthy");
         assertThat(problems()).containsExactly("A critical alert with team=ops would reach only the log.");
         assertThat(tocsin.run("status").out()).contains("team=ops").doesNotContain("no watchdog");

@@ -220,7 +220,9 @@ class TestPagesTest {
         assertThat(run("oncall").out().replaceAll(" +", " "))
                 .contains("oncall ann 2026-03-23 09:00 UTC bob", "ann not yet - 2026-03-16 08:0")
                 .containsPattern("bob 2026-03-09 08:0. UTC bob-phone -");
-        assertThat(run("status").out()).contains("may not reach ann, who has not confirmed the last test page");
+        // the long steps of the clock have cut the connection to ntfy, which would be named first
+        eventually(() -> assertThat(run("status").out())
+                .contains("may not reach ann, who has not confirmed the last test page"));
 
         runUntil("23T07:55", Duration.ofHours(3));
         runUntil("23T08:01");

@@ -427,7 +427,7 @@ class PageStreamCases {
                 // no other request may meet the end of the session first, such as those of charts and of the overview
                 page.route(
                         Pattern.compile(
-                                "/api/v1/(series|nodes|check|targets|receivers|routes|problems|alerts\\?severity)"),
+                                "/api/v1/(series|nodes|check|targets|receivers|paging|problems|alerts\\?severity)"),
                         Route::abort);
                 logIn(page, "ann");
                 Locator memory = page.locator("virtual-list .item[data-key='a1f09c3b77d2-3']");
