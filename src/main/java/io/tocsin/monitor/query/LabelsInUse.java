@@ -1,6 +1,5 @@
 package io.tocsin.monitor.query;
 
-import java.util.stream.Stream;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Reading;
@@ -13,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Counts the sets of labels that the watched servers, sites and jobs have. Each of them may take another route. */
 final class LabelsInUse {
