@@ -1,0 +1,164 @@
+# mixed-930988
+seed: 930988
+installation:
+  teams: [db, shop, web]
+  nodes:
+  - {name: n9, team: web, env: prod, place: sw10}
+  - {name: n12, team: db, env: prod, place: sw10}
+  - {name: n10, team: web, env: prod, place: sw11}
+  - {name: n15, team: shop, env: prod, place: sw11}
+  - {name: n21, team: web, env: prod, place: sw7}
+  - {name: n2, team: shop, env: prod, place: sw13}
+  - {name: n11, team: shop, env: prod, place: sw8}
+  - {name: n20, team: db, env: prod, place: sw5}
+  - {name: n4, team: shop, env: prod, place: sw10}
+  - {name: n1, team: web, env: prod, place: sw7}
+  - {name: n28, team: web, env: prod, place: sw13}
+  - {name: n6, team: web, env: prod, place: sw7}
+  - {name: n13, team: shop, env: prod, place: sw9}
+  - {name: n32, team: shop, env: prod, place: sw12}
+  - {name: n3, team: db, env: prod, place: sw3}
+  - {name: n8, team: db, env: prod, place: sw2}
+  - {name: n30, team: web, env: prod, place: sw7}
+  - {name: n17, team: web, env: prod, place: sw11}
+  - {name: n31, team: shop, env: prod, place: sw12}
+  - {name: n27, team: web, env: prod, place: sw6}
+  - {name: n14, team: db, env: prod, place: sw3}
+  - {name: n19, team: shop, env: prod, place: sw1}
+  - {name: n7, team: db, env: prod, place: sw5}
+  - {name: n29, team: db, env: prod, place: sw4}
+  - {name: n26, team: web, env: test, place: sw5}
+  - {name: n22, team: shop, env: prod, place: sw7}
+  - {name: n23, team: shop, env: prod, place: sw2}
+  - {name: n18, team: shop, env: prod, place: sw14}
+  - {name: n24, team: shop, env: prod, place: sw7}
+  - {name: n16, team: shop, env: prod, place: sw4}
+  - {name: n25, team: web, env: prod, place: sw14}
+  - {name: n5, team: db, env: prod, place: sw10}
+  quorum: []
+  rows:
+  - {labels: [{label: team, values: [shop]}], receivers: [shop-chat, shop-oncall], steps: [{to: [shop-oncall], after: 180}, {to: [shop-lead], after: 1020}], groupWait: 30, groupBy: none, unless: []}
+  - {labels: [{label: team, values: [web]}], hours: 03:44:00-09:40:00, receivers: [web-chat], steps: [], groupWait: 30, groupBy: switch, unless: []}
+  windows: []
+  handover: 4560
+events:
+- DependsOn: {span: 03:00:00, node: n9, upstream: [n10]}
+- DependsOn: {span: 03:00:00, node: n12, upstream: [n10]}
+- DependsOn: {span: 03:00:00, node: n15, upstream: [n9]}
+- ContactMethod: {span: 03:00:00, receiver: db-a-phone}
+- ContactMethod: {span: 03:00:00, receiver: db-a-call, after: 300, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: db-a-ownpager}
+- ContactMethod: {span: 03:00:00, receiver: db-b-phone, every: 600}
+- ContactMethod: {span: 03:00:00, receiver: db-b-call, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: db-b-ownpager}
+- ContactMethod: {span: 03:00:00, receiver: db-lead-phone, every: 660}
+- ContactMethod: {span: 03:00:00, receiver: db-lead-call, after: 360, every: 420, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: shop-a-phone, every: 600}
+- ContactMethod: {span: 03:00:00, receiver: shop-a-ownpager}
+- ContactMethod: {span: 03:00:00, receiver: shop-b-phone, every: 720}
+- ContactMethod: {span: 03:00:00, receiver: shop-b-call, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: shop-b-ownpager}
+- ContactMethod: {span: 03:00:00, receiver: shop-lead-phone}
+- ContactMethod: {span: 03:00:00, receiver: shop-lead-call, after: 480, every: 660, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: shop-lead-ownpager}
+- ContactMethod: {span: 03:00:00, receiver: web-a-phone, every: 540}
+- ContactMethod: {span: 03:00:00, receiver: web-a-call}
+- ContactMethod: {span: 03:00:00, receiver: web-b-phone}
+- ContactMethod: {span: 03:00:00, receiver: web-b-ownpager}
+- ContactMethod: {span: 03:00:00, receiver: web-lead-phone}
+- ContactMethod: {span: 03:00:00, receiver: web-lead-call, every: 600}
+- ContactMethod: {span: 03:00:00, receiver: ops-a-phone}
+- ContactMethod: {span: 03:00:00, receiver: ops-a-call, after: 480, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: ops-b-phone, every: 420}
+- ContactMethod: {span: 03:00:00, receiver: ops-b-call}
+- ContactMethod: {span: 03:00:00, receiver: ops-b-ownpager}
+- ContactMethod: {span: 03:00:00, receiver: manager-phone}
+- ContactMethod: {span: 03:00:00, receiver: manager-ownpager, onlyCritical: true}
+- Outage: {span: 03:17:00-03:18:36, nodes: [n9, n12, n10, n15, n21, n2]}
+- QuietHours: {span: 03:17:00-04:07:00, person: db-a}
+- QuietHours: {span: 03:17:00-03:46:00, person: web-lead}
+- QuietHours: {span: 03:17:00-04:15:00, person: ops-b}
+- Answer: {span: 03:17:28, choice: 455}
+- Chosen: {span: 03:17:28, receiver: slack, alert: "nodes_unreachable switch sw11"}
+- Answer: {span: 03:17:40, choice: 236}
+- Chosen: {span: 03:17:40, receiver: shop-a-ownpager, alert: "nodes_down n10 and others"}
+- QuietHours: {span: 03:18:00-04:07:00, person: shop-a}
+- QuietHours: {span: 03:18:00-04:21:00, person: shop-b}
+- QuietHours: {span: 03:18:00-04:28:00, person: web-b}
+- Answer: {span: 03:18:14, choice: 196}
+- Chosen: {span: 03:18:14, receiver: shop-a-ownpager, alert: "nodes_down n10 and others"}
+- Silence: {span: 03:18:53-03:33:40, matchers: [{label: node, values: [n10]}]}
+- LayerFault: {span: 03:19:17-03:48:04, node: n9, layer: PROBE}
+- Outage: {span: 03:19:38-03:21:00, nodes: [n9, n12, n10, n15, n21, n2]}
+- LayerFault: {span: 03:20:03-03:39:34, node: n15, layer: PROXY}
+- Answer: {span: 03:20:04, choice: 245}
+- Chosen: {span: 03:20:04, receiver: slack, alert: "component_unhealthy n9/site{depends_on=n10, env=prod, instance=n9:9100, job=node, switch=sw10}"}
+- Answer: {span: 03:20:43, choice: 565}
+- Chosen: {span: 03:20:43, receiver: shop-a-phone, alert: "nodes_down n10 and others"}
+- Outage: {span: 03:22:06-03:23:35, nodes: [n9, n12, n10, n15, n21, n2]}
+- Answer: {span: 03:22:12, choice: 695}
+- Chosen: {span: 03:22:12, receiver: shop-chat, alert: "haproxy_backend_down n15/haproxy_backend_up{backend=shop, depends_on=n9, env=prod, instance=n15:9100, job=node, switch=sw11}"}
+- Answer: {span: 03:22:40, choice: 514}
+- Chosen: {span: 03:22:40, receiver: pagerduty, alert: "nodes_unreachable switch sw11"}
+- Answer: {span: 03:22:41, choice: 461}
+- Answer: {span: 03:22:42, choice: 448}
+- Answer: {span: 03:23:13, choice: 425}
+- Chosen: {span: 03:23:13, receiver: pagerduty, alert: "nodes_down n10 and others"}
+- HandBack: {span: 03:23:47, kind: WITHDRAW, choice: 57}
+- HandBack: {span: 03:24:30, kind: WITHDRAW, choice: 125, lasts: 120}
+- Outage: {span: 03:24:38-03:26:23, nodes: [n9, n12, n10, n15, n21, n2]}
+- HandBack: {span: 03:25:01, kind: WITHDRAW, choice: 29, lasts: 420}
+- LayerFault: {span: 03:25:34-03:39:03, node: n12, layer: PROBE}
+- HandBack: {span: 03:26:43, kind: WITHDRAW, choice: 608, lasts: 120}
+- HandBack: {span: 03:27:27, kind: CHANGE_DURATION, choice: 889, lasts: 360}
+- Outage: {span: 03:27:28-03:29:18, nodes: [n9, n12, n10, n15, n21, n2]}
+- Answer: {span: 03:27:40, choice: 582}
+- Chosen: {span: 03:27:40, receiver: pagerduty, alert: "nodes_unreachable switch sw11"}
+- Answer: {span: 03:28:31, choice: 444}
+- Chosen: {span: 03:28:31, receiver: shop-a-ownpager, alert: "node_failure n2"}
+- Answer: {span: 03:28:50, choice: 291}
+- Chosen: {span: 03:28:50, receiver: shop-a-ownpager, alert: "nodes_down n10 and others"}
+- HandBack: {span: 03:29:08, kind: PASS_ON, choice: 638, lasts: 120}
+- HandBack: {span: 03:30:21, kind: WITHDRAW, choice: 981, lasts: 360}
+- Outage: {span: 03:31:16-03:34:04, nodes: [n9, n12, n10, n15, n21, n2]}
+- Answer: {span: 03:31:40, choice: 930}
+- Chosen: {span: 03:31:40, receiver: shop-a-phone, alert: "nodes_down n10 and others"}
+- Restart: {span: 03:31:42}
+- OutageResponse: {span: 03:32:22, kind: RESOLVE, choice: 413}
+- Chosen: {span: 03:32:22, receiver: slack, alert: "nodes_down n10 and others"}
+- Outage: {span: 03:32:32-03:41:32, nodes: [n20, n4, n1, n28]}
+- Answer: {span: 03:33:09, choice: 295}
+- Chosen: {span: 03:33:09, receiver: shop-a-ownpager, alert: "node_failure n2"}
+- Answer: {span: 03:33:14, choice: 426}
+- Chosen: {span: 03:33:14, receiver: shop-a-phone, alert: "haproxy_backend_down n15/haproxy_backend_up{backend=shop, depends_on=n9, env=prod, instance=n15:9100, job=node, switch=sw11}"}
+- Answer: {span: 03:33:58, choice: 453}
+- Chosen: {span: 03:33:58, receiver: slack, alert: "nodes_unreachable switch sw13"}
+- HandBack: {span: 03:34:36, kind: PASS_ON, choice: 242, lasts: 420}
+- HandBack: {span: 03:34:45, kind: WITHDRAW, choice: 627, lasts: 60}
+- Outage: {span: 03:35:39-03:38:39, nodes: [n9, n12, n10]}
+- Outage: {span: 03:35:56-03:41:56, nodes: [n8, n30, n17, n31, n27, n14, n19]}
+- Firing: {span: 03:36:01-03:42:26, name: QueueStuck, node: n30, labels: {instance: n30:8054, job: service-8054, severity: critical, team: web}}
+- Firing: {span: 03:36:12-03:42:26, name: QueueStuck, node: n14, labels: {instance: n14:8055, job: service-8055, severity: warning, team: web}}
+- Answer: {span: 03:36:31, choice: 219}
+- Chosen: {span: 03:36:31, receiver: shop-chat, alert: "nodes_down n14 and others"}
+- Answer: {span: 03:37:19, choice: 973}
+- Chosen: {span: 03:37:19, receiver: db-lead-phone, alert: "haproxy_backend_down n15/haproxy_backend_up{backend=shop, depends_on=n9, env=prod, instance=n15:9100, job=node, switch=sw11}"}
+- HandBack: {span: 03:37:20, kind: PASS_ON, choice: 638, lasts: 120}
+- HandBack: {span: 03:37:57, kind: PASS_ON, choice: 843}
+- Answer: {span: 03:38:04, choice: 280}
+- Chosen: {span: 03:38:04, receiver: pagerduty, alert: "component_unhealthy n9/site{depends_on=n10, env=prod, instance=n9:9100, job=node, switch=sw10}"}
+- HandBack: {span: 03:38:10, kind: CHANGE_DURATION, choice: 352, lasts: 60}
+- Answer: {span: 03:38:19, choice: 37}
+- Chosen: {span: 03:38:19, receiver: slack, alert: "QueueStuck n30{team=web}"}
+- Answer: {span: 03:38:38, choice: 473}
+- Chosen: {span: 03:38:38, receiver: shop-chat, alert: "nodes_unreachable switch sw11"}
+- Answer: {span: 03:38:57, choice: 375}
+- Chosen: {span: 03:38:57, receiver: slack, alert: "node_failure n1"}
+- HandBack: {span: 03:39:33, kind: CHANGE_DURATION, choice: 387, lasts: 300}
+- Takeover: {span: 03:41:44-04:17:44, rota: shop-oncall, person: ops-b}
+- HandBack: {span: 03:44:28, kind: WITHDRAW, choice: 866, lasts: 420}
+- HandBack: {span: 03:45:02, kind: CHANGE_DURATION, choice: 350, lasts: 420}
+- HandBack: {span: 03:45:21, kind: WITHDRAW, choice: 471, lasts: 180}
+- HandBack: {span: 03:46:13, kind: PASS_ON, choice: 93, lasts: 60}
+- HandBack: {span: 03:49:30, kind: PASS_ON, choice: 599, lasts: 60}
+- Takeover: {span: 03:58:24-04:21:24, rota: db-oncall, person: web-a}
