@@ -39,6 +39,7 @@ public final class AlertConclusions {
     static final Map<Class<?>, Function<Object, String>> TYPES = Map.of(
             Route.class, one -> ((Route) one).alertId(),
             Escalation.class, one -> ((Escalation) one).alertId(),
+            Escalation.Step.class, one -> ((Escalation.Step) one).alertId(),
             Consequence.class, one -> ((Consequence) one).alertId(),
             Recovery.class, one -> ((Recovery) one).alertId(),
             FlapDetection.class, one -> ((FlapDetection) one).alertId());
@@ -64,6 +65,7 @@ public final class AlertConclusions {
     private final StandIns standIns;
 
     private boolean hasGuessed;
+    private boolean hasSteps;
 
     /** Finds who is notified at present where a route says a name. */
     @FunctionalInterface
@@ -169,6 +171,7 @@ public final class AlertConclusions {
         if (conclusion instanceof Consequence || !stands(alertId, conclusion)) {
             changed.accept(alertId);
         }
+        hasSteps |= conclusion instanceof Escalation.Step;
         Drawn drawn = new Drawn(conclusion, rule);
         drawn.older = newest.put(alertId, drawn);
         if (drawn.older != null) {
@@ -233,6 +236,25 @@ public final class AlertConclusions {
     public List<List<RowTarget>> labelSetRows(String alertId) {
         RowRouting routing = rows.get(alertId);
         return routing == null ? List.of() : routing.sets();
+    }
+
+    /** Whether any rule has concluded a {@linkplain Escalation.Step step} so far. Until then, nobody has to search for one. */
+    public boolean hasSteps() {
+        return hasSteps;
+    }
+
+    /** The steps that rules conclude for an alert, each as a row, in the order of their keys. */
+    public List<RowTarget> ruleSteps(String alertId) {
+        return !hasSteps ? List.of() : of(alertId, Escalation.Step.class).entrySet().stream()
+                .filter(one -> !one.getKey().names().isEmpty())
+                .map(one -> RowTarget.of(one.getKey(), one.getValue()))
+                .sorted(Comparator.comparing(RowTarget::key))
+                .toList();
+    }
+
+    /** The {@link #targets} of an alert, and then its {@link #ruleSteps}. */
+    public List<RowTarget> targetsAndSteps(String alertId) {
+        return hasSteps ? Stream.concat(targets(alertId).stream(), ruleSteps(alertId).stream()).toList() : targets(alertId);
     }
 
     /** Whether a rule is one whose routes and escalations rows replace. */

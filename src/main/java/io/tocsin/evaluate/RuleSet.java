@@ -63,7 +63,7 @@ public final class RuleSet implements AutoCloseable {
     private static final Pattern STALE =
             Pattern.compile("!\\s*(?:(?!this\\b)\\w+\\.)?fresh\\b|\\bfresh\\s*(==\\s*false|!=\\s*true)\\b");
 
-    private static final Pattern ROUTES = Pattern.compile("new\\s+(Route|Escalation)\\s*\\(");
+    private static final Pattern ROUTES = Pattern.compile("new\\s+(Route|Escalation)\\s*\\(|Escalation\\s*\\.\\s*step");
 
     /** Shared by all sessions, as creating it searches the whole class path for files of settings. */
     private static final KieSessionConfiguration SESSION_SETTINGS = sessionSettings();

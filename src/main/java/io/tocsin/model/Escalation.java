@@ -1,5 +1,7 @@
 package io.tocsin.model;
 
+import java.util.Collections;
+import java.util.stream.Stream;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -22,6 +24,53 @@ public record Escalation(String alertId, int level, Duration after, List<String>
         reason = Text.valid(reason);
         if (after.isNegative()) {
             throw new IllegalArgumentException("escalation after must not be negative: " + after);
+        }
+    }
+
+    /** Begins a step for an alert, as in {@code Escalation.step($a).to("dba").after("10m").every("30m")}. */
+    public static Step step(Alert alert) {
+        return new Step(alert.id(), List.of(), Duration.ZERO, Duration.ZERO);
+    }
+
+    /**
+     * A conclusion that adds a step to the escalation of an alert. It keeps its own time, as the step of a routing row does, and replaces
+     * no other one. Two steps with the same names and times are one.
+     *
+     * @param alertId the alert
+     * @param names the receivers, rotas and people to notify, sorted; without any, the step does nothing
+     * @param delay the time without an acknowledgement, from when the alert has fired
+     * @param interval the time between repetitions; zero for none
+     */
+    public record Step(String alertId, List<String> names, Duration delay, Duration interval) {
+        /** No step is repeated more often. */
+        public static final Duration SHORTEST_INTERVAL = Duration.ofMinutes(1);
+
+        public Step {
+            names = names.stream().map(Text::valid).distinct().sorted().toList();
+        }
+
+        /** The same with further names. One that is null or empty, as a missing label is, is left out. */
+        public Step to(String... more) {
+            Stream<String> given = Arrays.stream(more).filter(name -> name != null && !name.isEmpty());
+            return new Step(alertId, Stream.concat(names.stream(), given).toList(), delay, interval);
+        }
+
+        /**
+         * The same, due after a time such as {@code "10m"} instead of at once.
+         *
+         * @throws IllegalArgumentException if the text is no duration
+         */
+        public Step after(String duration) {
+            return new Step(alertId, names, Text.duration(duration), interval);
+        }
+
+        /**
+         * The same, repeated at an interval such as {@code "30m"}, but not more often than {@link #SHORTEST_INTERVAL} allows.
+         *
+         * @throws IllegalArgumentException if the text is no duration
+         */
+        public Step every(String duration) {
+            return new Step(alertId, names, delay, Collections.max(List.of(Text.duration(duration), SHORTEST_INTERVAL)));
         }
     }
 }

@@ -68,6 +68,9 @@ public record Schedule(
         /** Earlier than a step that is due at once. */
         public static final long NOTHING_DONE = -1;
 
+        /** Begins the key of a {@linkplain Escalation.Step step of a rule}, which counts as a row. No name begins with it. Stored. */
+        public static final String OF_RULE = "@";
+
         public Row {
             names = NameSets.once(names);
             spared = Set.copyOf(spared);
@@ -82,6 +85,11 @@ public record Schedule(
         public Row done(long millis, Instant now) {
             Instant latest = now.minusMillis(Math.max(0, millis));
             return new Row(key, names, latest.isBefore(since) ? latest : since, millis, Set.of());
+        }
+
+        /** Whether it is the step of a rule. It has no names while no rule concludes it. */
+        public boolean isOfRule() {
+            return key.startsWith(OF_RULE);
         }
 
         private Row since(Instant other) {
@@ -113,6 +121,11 @@ public record Schedule(
     /** One whose steps count from an instant. */
     public static Schedule from(Instant origin) {
         return new Schedule(origin, List.of(), Map.of(), Map.of(), Ladder.LEVEL);
+    }
+
+    /** Its rows without the steps of rules. */
+    public List<Row> tableRows() {
+        return rows.isEmpty() ? rows : rows.stream().filter(row -> !row.isOfRule()).toList();
     }
 
     /** The row with a key; null if there is none. */
@@ -154,7 +167,7 @@ public record Schedule(
 
     /** The same after a fall of the severity. Its rows go on, and what the fall puts in force counts from then. */
     public Schedule afterFall(Instant now) {
-        return new Schedule(now, rows, escalated, left, rows.isEmpty() ? ladder : new Ladder(ladder.behind, now));
+        return new Schedule(now, rows, escalated, left, tableRows().isEmpty() ? ladder : new Ladder(ladder.behind, now));
     }
 
     /** The same after an acknowledgement has ended: each row waits anew for its next step. */
@@ -163,7 +176,7 @@ public record Schedule(
                 .map(row -> row.waits ? row : row.since(now.minusMillis(Math.max(0, row.doneMillis))))
                 .toList();
         Instant earliest = waiting.stream()
-                .filter(row -> !row.waits)
+                .filter(row -> !row.waits && !row.isOfRule())
                 .map(Row::since)
                 .min(Instant::compareTo)
                 .orElse(now);

@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.monitor.escalation.OwnRows;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SessionSettings;
@@ -138,7 +139,6 @@ final class MonitorParts {
         // evidence and escalation
         this.senders = senders;
         evidence = new AlertEvidence(rules, view, ofSession, startedAt);
-        escalations = new EscalationPlanner(view, recipients);
         RowDelays delays = new RowDelays(view, recipients);
         PagingReview paging = new PagingReview(recipients);
 
@@ -176,6 +176,8 @@ final class MonitorParts {
         Leaders leaders = new Leaders(alerts, likely, causes, flapping, routes, groupResponses, groupAgenda);
 
         // teams
+        OwnRows ownRows = new OwnRows(view, groupAgenda::dependents);
+        escalations = new EscalationPlanner(view, ownRows, recipients);
         TeamAgenda agenda = new TeamAgenda();
         TeamUpdates updates =
                 new TeamUpdates(alerts, view, index, agenda, escalations, delays, suppressions, paging, recipients);
@@ -210,7 +212,7 @@ final class MonitorParts {
 
         // the loop
         escalator =
-                new AlertEscalator(alerts, shown, delays, escalations, paging, affected, outages, guesses, groupAgenda);
+                new AlertEscalator(alerts, shown, delays, escalations, ownRows, paging, affected, outages, guesses, groupAgenda);
         suppressor = new AlertSuppressor(alerts, view, shown, suppressions, expiry, flapping, escalator, notifications);
         assessor = new AlertAssessor(
                 alerts, session, evidence, new AlertLabels(view, ofSession.topology()), shown, delays, suppressor);

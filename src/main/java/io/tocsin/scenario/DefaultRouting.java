@@ -75,7 +75,7 @@ final class DefaultRouting {
             return false;
         }
         RightSide right = RightSide.of(rule.text());
-        boolean routes = right.first("new Route", "new Escalation", "new FlapDetection") != null;
+        boolean routes = right.escalates() || right.first("new Route", "new FlapDetection") != null;
         boolean doesMore = right.finding() != null || right.first("new Consequence", "new Recovery") != null;
         boolean inOwnFile = !ShippedRules.texts().containsKey(rule.ref().file());
         return rule.ref().file().equals(SAMPLES) || (routes || inOwnFile && concludesDefaultFact(right)) && !doesMore;

@@ -78,6 +78,7 @@ public final class ReloadScenarios {
                 .map(RuleProblem::asWarning)
                 .collect(Collectors.toCollection(ArrayList::new));
         problems.addAll(tree.problems());
+        problems.addAll(DisplacedSteps.warnings(rules, threads));
         List<Case> cases = new ArrayList<>();
         int skipped = 0;
         List<String> names = tree.files().keySet().stream()

@@ -134,6 +134,9 @@ sealed interface Event {
     /** All night, timers fire up to a second late, and what is due when readings arrive is committed in one step with them. */
     record LateClock(Span span, int millis) implements Event {}
 
+    /** All night, the {@link StepRules} stand beside the other rules. */
+    record RulesAddSteps(Span span) implements Event {}
+
     /** The default rules are those of an earlier release. */
     record ReleasedRules(Span span, String release) implements Event {}
 

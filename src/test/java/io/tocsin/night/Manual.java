@@ -259,7 +259,8 @@ final class Manual {
 
     /** Whether the failure or the silence of a node would not be silenced, and has a route with a name. */
     boolean lossMayNotify(String node, int at) {
-        return Stream.of(
+ boolean hasStep = StepRules.areIn(night) && !isSilenced(node, at) && labelsOf(node, at).stream().anyMatch(labels -> !StepRules.routes(labels).isEmpty());
+ return hasStep || Stream.of(
                         named("node_failure", node, "critical", labelsOf(node, at)),
                         named("node_silent", node, "warning", labelsOf(node, at)))
                 .filter(sets -> !areSilenced(sets, at))
@@ -431,8 +432,10 @@ final class Manual {
                 Span hours = row.hours() == null ? null : row.hours().latestBy(at);
                 routes.add(new Route(hours, row.receivers(), steps, asShipped, row.groupWait(), row.delay()));
             }
-            if (rows.isEmpty()) {
-                List<String> paged =
+            if (critical && StepRules.areIn(night)) {
+ routes.addAll(StepRules.routes(labels));
+}
+ if (rows.isEmpty()) { List<String> paged =
                         daysOff.newDefaults ? List.of("slack", "pagerduty", "oncall") : List.of("slack", "pagerduty");
                 List<String> receivers = critical ? paged : List.of("slack");
                 routes.add(new Route(null, receivers, shipped, true, Row.DEFAULT_GROUP_WAIT, 0));

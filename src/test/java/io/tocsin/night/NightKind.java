@@ -22,6 +22,7 @@ enum NightKind {
     HAND_BACKS(HandBacks::night),
     SLOW_RECEIVERS(SlowReceivers::night),
     SECOND_MORNINGS(SecondMornings::night),
+    STEP_RULES(seed -> StepRules.addTo(mixed(seed))),
     LATE_CLOCK(seed -> withLateClock(mixed(seed))),
     /** The rules of 0.2.0 and of each later release take turns. */
     RELEASED_RULES(seed -> withReleasedRules(mixed(seed))),

@@ -47,6 +47,7 @@ class NightsTest {
             RESPONDED_OUTAGES, 100
             SLOW_RECEIVERS,    100
             SECOND_MORNINGS,   200
+            STEP_RULES,        200
             LATE_CLOCK,        100
             RELEASED_RULES,    200
             EARLY_RULES,       200

@@ -162,8 +162,20 @@ final class NobodyElseIsNotified implements Invariant {
                     standing.possibleRoutes().forEach(route -> addReasons(manual, call, concerned, route, reasons));
                 }
             }
+            if (StepRules.areIn(manual.night)) {
+                addStepsOfFollowers(manual, call, at, reasons);
+            }
         }
         return reasons;
+    }
+
+    /** A leader takes the steps that rules add to the alerts which follow it. */
+    private static void addStepsOfFollowers(Manual manual, Message call, int at, List<Reason> reasons) {
+        for (History other : manual.transcript.alerts.values()) {
+            if (other.isOpen(at) && manual.mayShareAFault(call.alert(), other) && manual.transcript.speaker(other, at) == call.alert()) {
+                manual.standing(other, at).possibleRoutes().stream().filter(StepRules::haveAdded).forEach(route -> addReasons(manual, call, other, route, reasons));
+            }
+        }
     }
 
     private static void addReasons(Manual manual, Message call, History concerned, Route route, List<Reason> reasons) {

@@ -339,7 +339,7 @@ class RareNightsTest {
         }
         outage(1638, 1848, "n1");
         fires("OrdersFail", "n2", 1923, 2043, "db");
-        try (RuleSet site = SiteRules.load(Path.of("rules"))) {
+        try (RuleSet site = RuleSet.of(SiteRules.texts(Path.of("rules")))) {
             assertNoViolation(site);
         }
     }

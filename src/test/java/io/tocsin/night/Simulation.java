@@ -1,5 +1,7 @@
 package io.tocsin.night;
+import java.util.TreeMap;
 
+import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.Releases;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
@@ -10,7 +12,7 @@ import java.util.Map;
 
 /** Plays and judges nights, each under the rules that it names, which stay loaded until it is closed. Any number of threads may use it. */
 final class Simulation implements AutoCloseable {
-    private record Choice(Path folder, boolean withSiteRules) {}
+    private record Choice(Path folder, boolean withSiteRules, boolean withSteps) {}
 
     private final Map<Choice, RuleSet> loaded = new HashMap<>();
 
@@ -20,12 +22,16 @@ final class Simulation implements AutoCloseable {
                 .map(one -> Releases.rules(one.release()))
                 .findFirst()
                 .orElse(Path.of("rules"));
-        return loaded.computeIfAbsent(new Choice(folder, night.repeatsAlerts()), Simulation::load);
+        return loaded.computeIfAbsent(new Choice(folder, night.repeatsAlerts(), StepRules.areIn(night)), Simulation::load);
     }
 
     private static RuleSet load(Choice choice) {
         try {
-            return choice.withSiteRules ? SiteRules.load(choice.folder) : RuleSet.load(choice.folder);
+            Map<String, String> texts = new TreeMap<>(choice.withSiteRules ? SiteRules.texts(choice.folder) : RuleFolder.read(choice.folder, false).texts());
+            if (choice.withSteps) {
+                texts.put("site/steps.drl", StepRules.drl());
+            }
+            return RuleSet.of(texts);
         } catch (RuleProblems refused) {
             throw new IllegalStateException(choice.toString(), refused);
         }

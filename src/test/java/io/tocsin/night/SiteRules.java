@@ -62,8 +62,8 @@ final class SiteRules {
         return LINKS.stream().anyMatch(link -> link.consequence.equals(type));
     }
 
-    /** Compiles the user's rules with those of a folder that nights can meet. Close the result. */
-    static RuleSet load(Path folder) throws RuleProblems {
+    /** The user's rules with those of a folder that nights can meet. */
+    static Map<String, String> texts(Path folder) {
         Map<String, String> all = new TreeMap<>(RuleFolder.read(folder, false).texts());
         all.keySet().removeIf(file -> !FOLDERS.contains(file.split("/")[0]));
         all.put(
@@ -75,7 +75,7 @@ final class SiteRules {
                 alert,severity,metric,node,direction,limit,clear,hold,runbook
                 %s,critical,backlog_bytes,*,max,%dMiB,%dMiB,1m,none: simulated
                 """.formatted(BACKLOG, BACKLOG_LIMIT_MIB, BACKLOG_CLEAR_MIB));
-        return RuleSet.of(all);
+        return all;
     }
 
     /** The table of a night's exceptions by its file name; empty if it has none. */

@@ -36,7 +36,8 @@ public final class RuleLint {
         }
         lint.problems.addAll(TerminationCheck.problems(rule));
         lint.add(RuleSymbols.unboundVariable(rule));
-        lint.checkTexts(Text::duration, ".holdFor", ".quietFor");
+        lint.checkTexts(Text::duration, ".holdFor", ".quietFor", ".after", ".every");
+        lint.problems.addAll(EscalationCheck.warnings(rule));
         lint.checkTexts(EffectOnWork::of, ".work");
         return lint.problems;
     }

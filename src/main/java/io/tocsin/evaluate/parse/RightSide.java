@@ -196,7 +196,7 @@ public final class RightSide {
 
     /** Whether an escalation is concluded. */
     public boolean escalates() {
-        return first("new Escalation") != null;
+        return first("new Escalation", "Escalation.step") != null;
     }
 
     private Set<String> literals(int index, String... names) {

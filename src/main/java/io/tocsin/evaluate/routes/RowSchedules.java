@@ -57,7 +57,7 @@ public final class RowSchedules {
             List<RowTarget> targets,
             boolean normal,
             Instant now) {
-        Schedule after = withRows(before, escalatedTo, alert, targets, normal, now);
+        Schedule after = RuleSteps.follow(before, targets, (schedule, rows) -> withRows(schedule, escalatedTo, alert, rows, normal, now), now);
         return normal ? after : after.afterDelays(now);
     }
 
@@ -73,7 +73,7 @@ public final class RowSchedules {
                     alert, some -> some.stream().anyMatch(one -> one.key().equals(row.key())), from, now);
             // a step that was taken early in the present hours also puts the start of its row before them
             boolean hasRun = schedule.escalated().values().stream().anyMatch(at -> !at.isBefore(applies));
-            return applies.isAfter(from) && !hasRun && !row.waits()
+            return applies.isAfter(from) && !hasRun && !row.waits() && !row.isOfRule()
                     ? new Schedule.Row(row.key(), row.names(), applies, Schedule.Row.NOTHING_DONE, Set.of())
                     : row;
         });
@@ -125,6 +125,12 @@ public final class RowSchedules {
         if (delayed && (normal || since.isAfter(now))) {
             return new Schedule.Row(key, target.names(), since, Schedule.Row.NOTHING_DONE, Set.of(), true);
         }
+        return countingFrom(since, target, schedule, now);
+    }
+
+    /** A new row. Those of its steps that are overdue leave out the names to which another row or rule has escalated meanwhile. */
+    static Schedule.Row countingFrom(Instant since, RowTarget target, Schedule schedule, Instant now) {
+        String key = target.key();
         long overdue = Duration.between(since, now).toMillis() - 1;
         Set<String> names = new HashSet<>();
         target.steps().stream()

@@ -1,5 +1,7 @@
 package io.tocsin.evaluate.routes;
 
+import io.tocsin.model.Schedule;
+import io.tocsin.model.Escalation;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Set;
  * @param escalation empty for {@code never}; null if the row leaves it to the shipped rules
  * @param delay how long its first notification waits; zero for not at all
  * @param heartbeat whether its repeating steps stop while the sender of the alert is silent
+ * @param ofRule whether it is no row of a table, but the step that a rule has concluded
  */
 public record RowTarget(
         String rule,
@@ -23,11 +26,23 @@ public record RowTarget(
         List<String> groupBy,
         List<EscalationStep> escalation,
         Duration delay,
-        boolean heartbeat) {
+        boolean heartbeat, boolean ofRule) {
     public RowTarget {
         receivers = List.copyOf(receivers);
         groupBy = List.copyOf(groupBy);
         escalation = escalation == null ? null : List.copyOf(escalation);
+    }
+
+    /** A row of a table. */
+    public RowTarget(String rule, List<String> receivers, Duration groupWait, List<String> groupBy, List<EscalationStep> escalation,
+            Duration delay, boolean heartbeat) {
+        this(rule, receivers, groupWait, groupBy, escalation, delay, heartbeat, false);
+    }
+
+    /** The step of a rule, as a row that has nothing else. */
+    public static RowTarget of(Escalation.Step step, String rule) {
+        List<EscalationStep> steps = List.of(new EscalationStep(step.names(), step.delay(), step.interval()));
+        return new RowTarget(rule, List.of(), Duration.ZERO, List.of(), steps, Duration.ZERO, false, true);
     }
 
     /** Its steps; empty if it has none or leaves them to the shipped rules. */
@@ -61,7 +76,7 @@ public record RowTarget(
 
     /** Whom it notifies and when, as text; equal for rows that differ only in their place, their alerts or their groups. Stored. */
     public String key() {
-        StringBuilder key = new StringBuilder(String.join(" ", receivers)).append(escalation == null ? "" : ":");
+        StringBuilder key = new StringBuilder(ofRule ? Schedule.Row.OF_RULE : String.join(" ", receivers)).append(escalation == null ? "" : ":");
         for (EscalationStep step : steps()) {
             key.append(String.join(" ", step.to()))
                     .append(',')

@@ -76,7 +76,7 @@ public record ExternalReference(Kind kind, String name, String file, int line, i
                     .forEach(recovery -> references.add(of(Kind.RECOVERY, rule, recovery.argument(1))));
         }
         if (right.escalates()) {
-            right.calls("List.of").stream()
+            right.calls("List.of", ".to").stream()
                     .flatMap(receivers -> receivers.arguments().stream())
                     .filter(receiver -> receiver.literal() != null)
                     .forEach(receiver -> references.add(of(Kind.ESCALATION, rule, receiver)));

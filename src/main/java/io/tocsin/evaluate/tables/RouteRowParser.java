@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.tables;
 
+import io.tocsin.model.Escalation;
 import io.tocsin.evaluate.parse.MatcherList;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.routes.EscalationStep;
@@ -37,7 +38,6 @@ final class RouteRowParser {
     private static final Duration SHIPPED_GROUP_WAIT = Duration.ofSeconds(30);
     private static final Duration LONGEST_GROUP_WAIT = Duration.ofHours(1);
     private static final Duration LONGEST_DELAY = Duration.ofDays(1);
-    private static final Duration SHORTEST_REPETITION = Duration.ofMinutes(1);
     private static final String NOBODY = "nobody";
     private static final List<String> SEVERITIES = List.of("info", "warning", "critical");
     private static final List<RouteColumn> FIELDS = List.of(RouteColumn.CLUSTER, RouteColumn.NODE, RouteColumn.TYPE);
@@ -265,7 +265,7 @@ final class RouteRowParser {
                         + " is not a step; write \"ann after 5m; ann bob after 15m every 15m\", or never");
             }
             Duration every = step.group(3) == null ? Duration.ZERO : Text.duration(step.group(3));
-            if (step.group(3) != null && every.compareTo(SHORTEST_REPETITION) < 0) {
+            if (step.group(3) != null && every.compareTo(Escalation.Step.SHORTEST_INTERVAL) < 0) {
                 throw new IllegalArgumentException("every " + step.group(3) + " is too often; allowed: 1m or more");
             }
             steps.add(new EscalationStep(names(step.group(1)), Text.duration(step.group(2)), every));

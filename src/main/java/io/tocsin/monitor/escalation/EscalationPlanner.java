@@ -1,5 +1,6 @@
 package io.tocsin.monitor.escalation;
 
+import java.util.Optional;
 import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowSchedules;
@@ -45,6 +46,7 @@ public final class EscalationPlanner {
     private static final String DESERTED = "Early, as those who were notified cannot be reached";
 
     private final SessionView session;
+    private final OwnRows ownRows;
     private final Supplier<Recipients> recipients;
 
     /** The levels at which no one is on call, by route, in this step. The rules name the next level at the same instant. */
@@ -52,7 +54,8 @@ public final class EscalationPlanner {
 
     private record Vacancy(Instant at, List<String> rowKeys) {}
 
-    public EscalationPlanner(SessionView session, Supplier<Recipients> recipients) {
+    public EscalationPlanner(SessionView session, OwnRows ownRows, Supplier<Recipients> recipients) {
+ this.ownRows = ownRows;
         this.session = session;
         this.recipients = recipients;
     }
@@ -113,6 +116,11 @@ public final class EscalationPlanner {
             return escalation.after();
         }
 
+        /** Whether it is a step that a rule has added. */
+        boolean isAdded() {
+            return step != null && step.row().isOfRule();
+        }
+
         Candidate saying(String reason) {
             return with(escalation.to(), reason);
         }
@@ -128,7 +136,7 @@ public final class EscalationPlanner {
         Alert alert = life.alert();
         return new Progress(
                 alert,
-                session.concluded().targets(alert.id()),
+                ownRows.of(life),
                 true,
                 alert.level(),
                 alert.levelSince(),
@@ -247,7 +255,7 @@ public final class EscalationPlanner {
     /** The level for a deserted route: the next one that has a new name, else the next person of a rota; null if there is neither. */
     private Level relief(Progress route, List<Candidate> next, Instant now) {
         List<Candidate> further = earliest(next.stream()
-                .filter(one -> one.escalation.to().stream().anyMatch(name -> isNew(route, name)))
+                .filter(one -> !one.isAdded() && one.escalation.to().stream().anyMatch(name -> isNew(route, name)))
                 .map(one -> one.saying(DESERTED))
                 .toList());
         if (!further.isEmpty()) {
@@ -301,8 +309,9 @@ public final class EscalationPlanner {
                 }
             });
         }
-        if (!route.rows.isEmpty() && !concluded.needsShippedEscalation(alertId)) {
-            for (RowSchedules.Step step : RowSchedules.next(route.schedule, route.rows, route.alert.stale(), now)) {
+        if (!route.rows.isEmpty()) {
+ List<RowTarget> rows = concluded.needsShippedEscalation(alertId) ? route.rows.stream().filter(RowTarget::ofRule).toList() : route.rows;
+            for (RowSchedules.Step step : RowSchedules.next(route.schedule, rows, route.alert.stale(), now)) {
                 next.add(new Candidate(escalation(step, route), step.rule(), step));
             }
         }
@@ -423,12 +432,20 @@ public final class EscalationPlanner {
                 onlyRows || !climbsLadder(route)
                         ? new Schedule.Ladder(
                                 ladder.behind() + 1, ladder.since() == null ? route.levelSince : ladder.since())
-                        : new Schedule.Ladder(ladder.behind(), null));
+                        : new Schedule.Ladder(ladder.behind(), ladderSince(route, due, since, now)));
         Map<Escalation, String> rules = rules(due);
         for (Escalation one : rules.keySet()) {
             after = after.escalatedTo(one.to(), now);
         }
         return new Level(new Signal.Escalate(List.copyOf(rules.keySet()), since, early, by, after), rules, onlyRows);
+    }
+
+    /** A step that was overdue before a level of the ladder does not bring the next level forward. Null if there is no such step. */
+    private static Instant ladderSince(Progress route, List<Candidate> due, Instant since, Instant now) {
+        return due.stream().filter(one -> one.step == null).findFirst()
+                .map(one -> route.levelSince.plus(one.after()))
+                .filter(at -> at.isAfter(since) && !at.isAfter(now))
+                .orElse(null);
     }
 
     private static Map<Escalation, String> rules(List<Candidate> candidates) {
@@ -443,7 +460,11 @@ public final class EscalationPlanner {
      */
     public Level askedFor(Progress route, String person, Instant now) {
         List<Candidate> all = candidates(route, now);
-        List<Candidate> ofRows = all.stream().filter(one -> one.step != null).toList();
+        Optional<Candidate> added = all.stream().filter(one -> isWorthAsking(route, one)).findFirst().filter(Candidate::isAdded);
+        if (added.isPresent()) {
+            return level(route, List.of(added.get()), now, false, person, now);
+        }
+        List<Candidate> ofRows = all.stream().filter(one -> one.step != null && !one.isAdded()).toList();
         AnswerSource source = new AnswerSource(person, null, AccountScope.ALL, null, recipients.get(), now);
         List<Candidate> own = ofRows.stream()
                 .filter(one -> source.isAmong(route.alert, one.step.row().names()))
@@ -453,6 +474,12 @@ public final class EscalationPlanner {
                 .filter(one -> one.step == null || steps.contains(one))
                 .toList();
         return next.isEmpty() ? null : level(route, next, now, false, person, now);
+    }
+
+    /** The step of a rule is taken early only in its turn, and not if it just reminds somebody. */
+    private boolean isWorthAsking(Progress route, Candidate one) {
+        Set<String> routed = session.concluded().routes(route.alert.id());
+        return one.escalation.to().stream().anyMatch(name -> isNew(route, name) && !routed.contains(name));
     }
 
     /**

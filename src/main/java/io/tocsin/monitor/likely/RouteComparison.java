@@ -65,8 +65,13 @@ public final class RouteComparison {
                 }
             });
         }
-        return groupWait(wider).compareTo(groupWait(other)) <= 0
-                && calls(other).stream().allMatch(call -> calls.stream().anyMatch(one -> one.includes(call)));
+        List<Call> needed = calls(other);
+        // a leader takes on the steps that rules add to its followers, but that of a warning must not become a page
+        if (wider.alert().severity().compareTo(other.alert().severity()) > 0) {
+            addRuleSteps(calls, wider);
+            addRuleSteps(needed, other);
+        }
+        return groupWait(wider).compareTo(groupWait(other)) <= 0 && needed.stream().allMatch(call -> calls.stream().anyMatch(one -> one.includes(call)));
     }
 
     /** Whether the route of an alert has anybody but the log. One that is routed to {@code nobody} can page for no other. */
@@ -93,6 +98,12 @@ public final class RouteComparison {
         });
         concluded.escalations(id).forEach(one -> add(calls, life, one.to(), true, one.after(), Duration.ZERO));
         return calls;
+    }
+
+    private void addRuleSteps(List<Call> calls, Life life) {
+        for (RowTarget row : session.concluded().ruleSteps(life.alert().id())) {
+            row.steps().forEach(step -> add(calls, life, step.to(), true, step.after(), step.every()));
+        }
     }
 
     /** The labels of an alert may choose the target of a receiver, so names are compared as they apply to each. */

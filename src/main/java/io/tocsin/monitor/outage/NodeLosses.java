@@ -220,7 +220,7 @@ final class NodeLosses {
         AlertConclusions concluded = session.concluded();
         return namesSomebody(concluded.routes(alert.id()))
                 || !concluded.escalations(alert.id()).isEmpty()
-                || concluded.targets(alert.id()).stream().anyMatch(row -> namesSomebody(row.names()));
+                || concluded.targetsAndSteps(alert.id()).stream().anyMatch(row -> namesSomebody(row.names()));
     }
 
     private static boolean namesSomebody(Collection<String> names) {

@@ -149,7 +149,7 @@ public final class NotificationPlanner {
         List<AffectedTeam> teams = life.tracking().affected();
         if (left.isEmpty()
                 && teams.isEmpty()
-                && life.tracking().schedule().rows().isEmpty()) {
+                && life.tracking().schedule().tableRows().isEmpty()) {
             return heard;
         }
         Predicate<String> hasLeftBefore = name -> left.get(name).isBefore(change.main.at());

@@ -58,6 +58,14 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonOb
             Life life = find(request, escalation.alertId());
             return about(life, json(escalation, life));
         }
+        if (attempt.conclusion() instanceof Escalation.Step step) {
+            JsonObject conclusion = new JsonObject()
+                    .put("kind", "escalation")
+                    .put("after", Text.duration(step.delay()))
+                    .put("every", step.interval().isZero() ? null : Text.duration(step.interval()))
+                    .put("to", step.names());
+            return about(find(request, step.alertId()), conclusion);
+        }
         if (attempt.conclusion() instanceof Route route) {
 
             JsonObject conclusion = new JsonObject().put("kind", "route").put("receiver", route.receiver());

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.registry;
 
+import io.tocsin.model.Schedule;
 import io.tocsin.evaluate.LastingReadings;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
@@ -199,18 +200,26 @@ public final class StepBuilder {
 
     /**
      * The names to notify of an alert's escalation: those in the steps, and the log. That of a rule also goes to the other names of
-     * the alert, except those of rows with steps of their own. Null if it goes to all who know the alert.
+     * the alert, except those of rows with steps of their own, and of the steps that rules add. Null if it goes to all who know the alert.
      */
     public Set<String> stepNames(Life life, Set<String> routes, List<List<RowTarget>> rowsOfSets) {
         String alertId = life.alert().id();
         boolean byRules = escalatedByRules.contains(alertId);
-        if (!stepNames.containsKey(alertId) || byRules && rowsOfSets.stream().noneMatch(RowRouting::escalate)) {
+        if (!stepNames.containsKey(alertId)) {
+            return null;
+        }
+        Set<String> earlier = new HashSet<>(life.tracking().escalatedTo());
+        life.tracking().schedule().rows().stream().filter(Schedule.Row::isOfRule).forEach(row -> earlier.removeAll(row.names()));
+        boolean rowsEscalate = rowsOfSets.stream().anyMatch(RowRouting::escalate);
+        if (byRules && !rowsEscalate && earlier.equals(life.tracking().escalatedTo())) {
             return null;
         }
         Set<String> names = new HashSet<>();
         if (byRules) {
             names.addAll(routes);
-            names.addAll(life.tracking().escalatedTo());
+            names.addAll(earlier);
+        }
+        if (byRules && rowsEscalate) {
             // beside a label set that escalates by the rules, one with steps of its own hears nothing of them
             boolean mixed = !rowsOfSets.stream().allMatch(RowRouting::escalate);
             rowsOfSets.stream()

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.settle;
 
+import io.tocsin.monitor.escalation.OwnRows;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
@@ -31,6 +32,7 @@ public final class AlertEscalator {
     private final ShownAlerts shown;
     private final RowDelays delays;
     private final EscalationPlanner escalations;
+    private final OwnRows ownRows;
     private final PagingReview paging;
     private final AffectedTeams affected;
     private final Outages outages;
@@ -42,7 +44,7 @@ public final class AlertEscalator {
             ShownAlerts shown,
             RowDelays delays,
             EscalationPlanner escalations,
-            PagingReview paging,
+            OwnRows ownRows, PagingReview paging,
             AffectedTeams affected,
             Outages outages,
             GuessAgenda guesses,
@@ -51,7 +53,8 @@ public final class AlertEscalator {
         this.shown = shown;
         this.delays = delays;
         this.escalations = escalations;
-        this.paging = paging;
+        this.ownRows = ownRows;
+ this.paging = paging;
         this.affected = affected;
         this.outages = outages;
         this.guesses = guesses;
@@ -81,6 +84,11 @@ public final class AlertEscalator {
             return false;
         }
         Alert alert = life.alert();
+        Life leader = alerts.life(life.link().leaderId());
+        if (leader != null && ownRows.addsStepTo(leader, life)) {
+            // the leader is escalated when the rules have fired next
+            shown.show(leader.alert());
+        }
         EscalationPlanner.Plan plan = life.tracking().group().paused()
                 ? new EscalationPlanner.Plan(null, null)
                 : escalations.plan(escalations.of(life), now, fromNow);

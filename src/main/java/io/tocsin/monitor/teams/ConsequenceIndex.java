@@ -1,5 +1,6 @@
 package io.tocsin.monitor.teams;
 
+import java.util.ArrayList;
 import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowTarget;
@@ -56,6 +57,8 @@ public final class ConsequenceIndex {
     /** By the id of a consequence. */
     private final Map<String, Place> places = new HashMap<>();
 
+    /** By the id of a sample above level 0, the keys of the steps that rules have concluded at its present level. */
+    private final Map<String, List<String>> stepsOfSamples = new HashMap<>();
     /** By the id of a cause, then by the key of the team. */
     private final Map<String, Map<String, Team>> teams = new HashMap<>();
 
@@ -146,11 +149,21 @@ public final class ConsequenceIndex {
         boolean any = false;
         for (String id : alertIds) {
             Life life = shown.isAtTeamLevel(id) ? open.apply(id) : null;
-            if (life != null && !basis(life).equals(places.get(id).basis)) {
+            if (life != null && (!basis(life).equals(places.get(id).basis) || hasOtherSteps(id))) {
                 any |= show(id, 0);
             }
         }
         return any;
+    }
+
+    /** Steps are compared only within one level, as a rule may conclude one at the level of the team, and withdraw it at level 0. */
+    private boolean hasOtherSteps(String sampleId) {
+        List<String> steps = stepKeys(sampleId);
+        return !stepsOfSamples.computeIfAbsent(sampleId, any -> steps).equals(steps);
+    }
+
+    private List<String> stepKeys(String alertId) {
+        return session.concluded().ruleSteps(alertId).stream().map(RowTarget::key).toList();
     }
 
     /** Sorts in alerts that have changed, and returns the causes whose teams have to be looked at. */
@@ -219,7 +232,7 @@ public final class ConsequenceIndex {
         }
         Alert alert = life.alert();
         String causeId = cause.alert().id();
-        if (alert.state() != AlertState.FIRING || delays.holdsAll(life)) {
+        if (alert.state() != AlertState.FIRING || delays.holdsAll(life) && stepKeys(id).isEmpty()) {
             return new Place(causeId, null, List.of());
         }
         Team fitting = shown.isAtTeamLevel(id) ? before.team : teamFor(life);
@@ -246,8 +259,10 @@ public final class ConsequenceIndex {
         Set<String> names = new HashSet<>(delays.routes(life));
         Set<String> receivers = resolve(alert, names);
         names.addAll(first);
-        concluded.targets(alert.id()).forEach(row -> names.addAll(row.names()));
-        List<Object> route = List.of(alert.severity(), rowKeys(alert), receivers, first, resolve(alert, names));
+        concluded.targetsAndSteps(alert.id()).forEach(row -> names.addAll(row.names()));
+        List<String> keys = new ArrayList<>(rowKeys(alert));
+ keys.addAll(stepKeys(alert.id()));
+ List<Object> route = List.of(alert.severity(), keys, receivers, first, resolve(alert, names));
         boolean atOnce = concluded.escalations(alert.id()).stream()
                 .anyMatch(one -> one.level() == 1 && one.after().isZero());
         return new Team(Sha256.hex(route.toString()).substring(0, 16), first, atOnce);
@@ -353,6 +368,10 @@ public final class ConsequenceIndex {
 
     /** Has the rules see a consequence at the level of its team; returns whether they have yet to fire for that. */
     boolean show(String id, int level) {
-        return shown.showAtTeamLevel(id, open.apply(id), level);
+        boolean changes = shown.showAtTeamLevel(id, open.apply(id), level);
+        if (changes || level == 0) {
+            stepsOfSamples.remove(id);
+        }
+        return changes;
     }
 }

@@ -110,7 +110,7 @@ final class SharedCauses {
 
     private boolean hasOnlyDefaultRouting(String causeId) {
         AlertConclusions concluded = session.concluded();
-        if (!concluded.targets(causeId).isEmpty()) {
+        if (!concluded.targetsAndSteps(causeId).isEmpty()) {
             return false;
         }
         Set<String> rules = new HashSet<>(concluded.escalationRules(causeId).values());
@@ -146,7 +146,7 @@ final class SharedCauses {
                 || delays.holdsAll(consequence)
                 || concluded.routes(id).stream().allMatch(RowRouting.LOG::equals)
                         && concluded.escalations(id).isEmpty()
-                        && concluded.targets(id).stream()
+                        && concluded.targetsAndSteps(id).stream()
                                 .allMatch(row -> row.steps().isEmpty());
     }
 }

@@ -146,7 +146,7 @@ public final class TeamUpdates {
                     session.concluded().keepsShippedEscalation(alert.id())
                             ? cause.tracking().escalatedTo()
                             : Set.of());
-            for (RowTarget row : session.concluded().targets(alert.id())) {
+            for (RowTarget row : session.concluded().targetsAndSteps(alert.id())) {
                 ownRows.add(row.key());
                 row.steps().forEach(step -> step.to().forEach(ownLadder::remove));
             }
@@ -302,7 +302,7 @@ public final class TeamUpdates {
 
         private AffectedTeam.TeamRoute route(ConsequenceIndex.Team members, Alert sample, AffectedTeam stored) {
             Set<String> inSteps = new HashSet<>(members.firstEscalation);
-            session.concluded().targets(sample.id()).forEach(row -> inSteps.addAll(stepNames(row)));
+            session.concluded().targetsAndSteps(sample.id()).forEach(row -> inSteps.addAll(stepNames(row)));
             Set<String> stepNames = index.resolve(sample, inSteps);
             if (stored != null) {
                 stepNames.addAll(stored.schedule().escalated().keySet());
@@ -335,7 +335,7 @@ public final class TeamUpdates {
 
         private List<RowTarget> rows(String consequenceId) {
             Alert sample = alerts.life(consequenceId).alert();
-            return session.concluded().targets(consequenceId).stream()
+            return session.concluded().targetsAndSteps(consequenceId).stream()
                     .filter(row -> !ownRows.contains(row.key()) || !leadAlike(stepNames(row), alert, sample))
                     .toList();
         }

@@ -1,5 +1,13 @@
 package io.tocsin.cli.run.check;
 
+import java.time.Duration;
+import java.util.List;
+import io.tocsin.scenario.CaseThreads;
+import io.tocsin.scenario.DisplacedSteps;
+import io.tocsin.evaluate.parse.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.RuleFolder;
+import io.tocsin.evaluate.RuleSet;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.evaluate.RuleReview;
 import java.nio.file.Path;
@@ -9,6 +17,8 @@ import java.util.stream.Stream;
 
 /** Checks the rules of a folder for the command line. */
 public final class RuleCheck {
+    private static final Duration LONGEST_TRIAL = Duration.ofSeconds(30);
+
     private RuleCheck() {}
 
     /**
@@ -33,11 +43,23 @@ public final class RuleCheck {
         review.exceptionTables().forEach(file -> scenarios.put(file, ScenarioCheck.optional(folder, file)));
         return new ProductServices.CheckResult(
                 Stream.concat(
-                                review.problems().stream(),
-                                scenarios.values().stream().flatMap(scenario -> scenario.problems().stream()))
+                                Stream.concat(review.problems().stream(), displacedSteps(review, folder, alone).stream()), scenarios.values().stream().flatMap(scenario -> scenario.problems().stream()))
                         .toList(),
                 review.files().size(),
                 review.rules().size(),
                 review.references());
+    }
+
+    private static List<RuleProblem> displacedSteps(RuleReview review, Path folder, boolean alone) {
+        if (review.rules().stream().noneMatch(DisplacedSteps::concern)) {
+            return List.of();
+        }
+        try (RuleSet rules = RuleSet.of(RuleFolder.read(folder, alone).texts())) {
+            rules.prepare();
+            return DisplacedSteps.warnings(rules, new CaseThreads(LONGEST_TRIAL));
+        } catch (RuleProblems unusable) {
+            // the review has these errors
+            return List.of();
+        }
     }
 }

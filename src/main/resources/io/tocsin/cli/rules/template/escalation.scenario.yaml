@@ -1,16 +1,17 @@
-description: a critical alert @name@ goes to the specialists after 5 minutes without acknowledgement
+description: a critical alert @name@ goes to the specialists after 10 minutes without acknowledgement
 cases:
-- name: specialists are notified after 5 minutes
+- name: specialists are notified after 10 minutes
   timeline:
   - at: 0s
     send: {type: system_alert, node: n1, alert_type: @name@, severity: critical, message: it is bad, ttl: 1h}
     expect:
       alerts: [{alert_type: @name@, node: n1, state: firing, severity: critical}]
-  - at: 4m59s
-    expect: {escalations: []}
-  - at: 5m
+  - at: 9m59s
     expect:
-      escalations: [{level: 1, to: [oncall, specialists]}]
+      escalations: [{level: 1, to: [oncall]}]
+  - at: 10m
+    expect:
+      escalations: [{level: 2, to: [specialists]}]
 - name: an acknowledged alert does not escalate
   timeline:
   - at: 0s

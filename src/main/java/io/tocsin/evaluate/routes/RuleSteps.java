@@ -1,0 +1,59 @@
+package io.tocsin.evaluate.routes;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import io.tocsin.model.Schedule;
+import java.util.function.BiFunction;
+
+/**
+ * Keeps the steps that rules conclude in a {@link Schedule}, beside the rows of tables, which never see them. A rule can withdraw its step at
+ * any reading. The step then stays without its names, so that it repeats nothing when it is concluded again.
+ */
+final class RuleSteps {
+    private static final int MOST_WITHDRAWN = 20;
+
+    private RuleSteps() {}
+
+    /**
+     * The schedule for the rows and steps that apply now; the same object if it has them already.
+     *
+     * @param ofTables does the same for the rows of tables alone
+     */
+    static Schedule follow(Schedule before, List<RowTarget> targets, BiFunction<Schedule, List<RowTarget>, Schedule> ofTables, Instant now) {
+        if (targets.stream().noneMatch(RowTarget::ofRule) && before.rows().stream().noneMatch(Schedule.Row::isOfRule)) {
+            return ofTables.apply(before, targets);
+        }
+        Schedule tables = ofTables.apply(before.withRows(before.tableRows()), targets.stream().filter(one -> !one.ofRule()).toList());
+        Map<String, Schedule.Row> steps = new TreeMap<>();
+        targets.stream().filter(RowTarget::ofRule).forEach(step -> steps.put(step.key(), concluded(step, before, now)));
+        List<Schedule.Row> withdrawn = before.rows().stream().filter(row -> row.isOfRule() && !steps.containsKey(row.key())).toList();
+
+        List<Schedule.Row> rows = new ArrayList<>(tables.rows());
+        rows.addAll(steps.values());
+        withdrawn.stream().limit(MOST_WITHDRAWN).forEach(row -> rows.add(named(row, Set.of())));
+        Map<String, Instant> left = new HashMap<>(tables.left());
+        withdrawn.forEach(row -> row.names().forEach(name -> left.putIfAbsent(name, now)));
+        rows.forEach(row -> left.keySet().removeAll(row.names()));
+        Schedule after = new Schedule(tables.origin(), rows, tables.escalated(), left, tables.ladder(), tables.rise());
+        return after.equals(before) ? before : after;
+    }
+
+    private static Schedule.Row concluded(RowTarget step, Schedule schedule, Instant now) {
+        Schedule.Row known = schedule.row(step.key());
+        if (known == null) {
+            return RowSchedules.countingFrom(schedule.origin(), step, schedule, now);
+        }
+        // a step for warnings that a fall brings back counts from that fall
+        boolean begins = known.names().isEmpty() && known.doneMillis() == Schedule.Row.NOTHING_DONE && known.since().isBefore(schedule.origin());
+        return begins ? RowSchedules.countingFrom(schedule.origin(), step, schedule, now) : named(known, step.names());
+    }
+
+    private static Schedule.Row named(Schedule.Row row, Set<String> names) {
+        return new Schedule.Row(row.key(), names, row.since(), row.doneMillis(), row.spared());
+    }
+}
