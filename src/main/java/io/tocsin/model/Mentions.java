@@ -1,5 +1,6 @@
 package io.tocsin.model;
 
+import java.util.function.BiPredicate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -35,6 +36,12 @@ public record Mentions(Map<String, Instant> messages, Map<ShownAlert, Instant> n
         Map<ShownAlert, Instant> all = new HashMap<>(named);
         alerts.stream().takeWhile(any -> all.size() < MOST_NAMED).forEach(one -> all.putIfAbsent(one, at));
         return new Mentions(sent, all);
+    }
+
+    /** The same without the alerts that meet a condition, which also gets the time of their first mention. */
+    public Mentions without(BiPredicate<ShownAlert, Instant> outdated) {
+        Map<ShownAlert, Instant> rest = new HashMap<>(named);
+        return rest.entrySet().removeIf(one -> outdated.test(one.getKey(), one.getValue())) ? new Mentions(messages, rest) : this;
     }
 
     /**

@@ -109,7 +109,7 @@ final class Acknowledgements {
                     .flatMap(one -> manual.standing(one, then).possibleRoutes().stream())
                     .flatMap(route -> route.names().stream())
                     .collect(Collectors.toSet());
-            return manual.standing(alert, then).routes().stream().allMatch(route -> people.containsAll(route.names()));
+            return manual.standing(alert, then).routes().stream().allMatch(route -> StepRules.haveAdded(route) || people.containsAll(route.names()));
         });
     }
 
@@ -117,7 +117,7 @@ final class Acknowledgements {
     boolean mayBePaused(History cause, int at) {
         return manual.transcript.acknowledgements.stream()
                         .anyMatch(
-                                ack -> ack.span().contains(at) && answered(ack).contains(cause))
+                                ack -> (ack.span().contains(at) || ack.span().from() == at) && answered(ack).contains(cause))
                 && manual.standing(cause, at).routes().stream()
                         .allMatch(route -> route.receivers().contains("slack"))
                 && manual.withConsequences(cause, at).stream()

@@ -66,6 +66,25 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void alertThatWasOnlyAConsequenceStartsItsStepsWithItsReturn() {
+        row("shop", "shop-chat", step("db-lead", 600, 0));
+        die(600, 900, "n1");
+        events.add(new Event.SteadyScrapes(ALL_NIGHT, 30));
+ fires(700, 850, "AppDown", "shop");
+        fires(1200, 1500, "AppDown", "shop");
+        fires(1600, END, "AppDown", "shop");
+        assertFinds("a returning problem misses a step", later(90, to(LEAD)));
+    }
+
+    @Test
+    void stepOfARuleIsJudgedUnderALeader() {
+        events.add(new Event.RulesAddSteps(ALL_NIGHT));
+        events.add(new Event.LayerFault(new Span(600, END), "n1", Chains.Layer.CACHE));
+        events.add(new Event.LayerFault(new Span(660, END), "n1", Chains.Layer.DISK));
+        assertFinds(MISSED, without(to("shop-lead-phone")));
+    }
+
+    @Test
     void teamKeepsItsClockUnderAWiderCause() {
         row("shop", "shop-chat", step("db-lead", 600, 0));
         quorum = List.of("n1", "n2", "n3");

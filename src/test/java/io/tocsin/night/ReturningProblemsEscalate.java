@@ -2,6 +2,7 @@ package io.tocsin.night;
 
 import static io.tocsin.night.ThreePromises.PATIENCE;
 
+import io.tocsin.model.Suppression;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.History;
@@ -170,7 +171,15 @@ final class ReturningProblemsEscalate implements Invariant {
                 }
             }
             all.add(handOvers.headSet(at, true).size());
+            all.add(hasOnlyBeenAConsequence(at));
             return all;
+        }
+
+        /** An alert that a cause has held back from its start to its end leaves no escalation of its own to the next one. */
+        private boolean hasOnlyBeenAConsequence(int at) {
+            return episode.stream()
+                    .filter(one -> one.firedAt <= at)
+                    .allMatch(one -> Suppression.isConsequence(one.at(one.firedAt)) && calls.stream().noneMatch(call -> call.alert() == one));
         }
 
         /** When a cause releases another critical alert of the same team, which then calls that team for itself. */

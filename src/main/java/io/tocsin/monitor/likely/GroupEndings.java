@@ -1,5 +1,6 @@
 package io.tocsin.monitor.likely;
 
+import java.time.Duration;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
@@ -29,6 +30,9 @@ import java.util.stream.Stream;
  * fails". Whoever has read that is told when the last of those alerts is back, although it has had no message of its own.
  */
 public final class GroupEndings implements AlertFollower {
+    /** What fails this shortly before its server is found dead recovers with it. */
+    private static final Duration SAME_FAULT = Duration.ofMinutes(1);
+
     private final AlertRegistry alerts;
     private final SessionView session;
     private final LikelyLinks links;
@@ -87,8 +91,8 @@ public final class GroupEndings implements AlertFollower {
 
     /** Has the resolution of an alert name the critical alerts of its fault that still fail, so that it does not read as the end of all. */
     private Life namingWhatFails(Life life) {
-        if (life.alert().firedAt() == null
-                || !session.concluded().hasGuessed()
+        List<Life> taken = takenBefore(life.alert());
+ if (life.alert().firedAt() == null || taken.isEmpty() && !session.concluded().hasGuessed()
                         && life.link().equals(GroupLink.NONE)
                         && life.tracking().group().mentions().named().isEmpty()) {
             return life;
@@ -107,11 +111,10 @@ public final class GroupEndings implements AlertFollower {
                 .map(one -> alerts.life(new AlertKey(life.alert().cluster(), one.type(), one.subject())))
                 .filter(one -> one != null && one.alert().state() != AlertState.PENDING)
                 .sorted(Life.OLDEST_FIRST);
-        List<Life> failing = Stream.of(above, below, named)
+        List<Life> failing = Stream.of(above, below, named, taken.stream())
                 .flatMap(some -> some)
                 .filter(one -> one.alert().severity() == Severity.CRITICAL
-                        && (one.phase().mayNotify()
-                                || staysQuietWhenReleased(one.alert(), life.alert())
+                        && (one.phase().mayNotify() || taken.contains(one) || staysQuietWhenReleased(one.alert(), life.alert())
                                 || failsByItself(one.alert(), life.alert()))
                         && !one.tracking().isNormal())
                 .distinct()
@@ -136,6 +139,16 @@ public final class GroupEndings implements AlertFollower {
                 life.link().afterword(),
                 () -> EffectsText.notBack(failing.stream().map(Life::alert).toList(), life.alert()));
         return life.with(life.link().endingWith(waits ? text + ". You are notified again if that lasts" : text));
+    }
+
+    /** What has failed before its server did, and is acknowledged, gets no new message when that server is back. */
+    private List<Life> takenBefore(Alert cause) {
+        return !SeveralNodes.isLoss(cause) ? List.of() : session.concluded().consequences(cause.id()).stream()
+                .sorted()
+                .map(alerts::life)
+                .filter(one -> one != null && one.alert().acknowledged() && !one.alert().stale() && !SeveralNodes.isLoss(one.alert()))
+                .filter(one -> one.alert().since().plus(SAME_FAULT).isBefore(cause.since()))
+                .toList();
     }
 
     /** An acknowledged alert gets no new message after its silence, or after a cause that holds back the ended one too. */

@@ -1,5 +1,9 @@
 package io.tocsin.monitor.likely;
 
+import io.tocsin.model.AlertKey;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import io.tocsin.model.Mentions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertNames;
@@ -130,6 +134,18 @@ public final class GroupWording {
                                 one.alertType(), one.subject(), life.alert().severity())
                         : ShownAlert.of(one))
                 .toList();
+    }
+
+    /**
+     * The mentions of an alert that still count when a further message names some alerts. A site that has recovered, fails again and is left
+     * out this time does not, as the reader may have seen only this message. Servers that return count by their waves instead.
+     */
+    public Mentions stillMentioned(Life life, Collection<ShownAlert> named) {
+        Mentions mentions = life.tracking().group().mentions();
+        return life.alert().node() == null ? mentions : mentions.without((one, at) -> {
+            Life present = alerts.life(new AlertKey(life.alert().cluster(), one.type(), one.subject()));
+            return present != null && present.alert().since().truncatedTo(ChronoUnit.MICROS).isAfter(at) && !named.contains(one);
+        });
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.likely;
 
+import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.model.EffectsText;
 import io.tocsin.model.GroupState;
 import io.tocsin.model.Life;
@@ -14,6 +15,7 @@ import java.time.Instant;
  * the alert                                      pages
  * ---------------------------------------------  ------------------------------------------------------
  * flaps, and is normal at the repair             with its next return
+ * is about a lost server that has no cause       after a minute, as it sends no reading
  * is about a probe                               when that has failed twice more, or its wait is over
  * is another consequence with @wait_after_cause  when that time is over, as its windows have to drain
  * was released by the guard                      after a minute, together with the rest of its group
@@ -22,7 +24,7 @@ import java.time.Instant;
  */
 public final class RepairWait {
     private static final Duration LONGEST = Duration.ofMinutes(5);
-    private static final Duration AFTER_GUARD = Duration.ofMinutes(1);
+    private static final Duration SHORT = Duration.ofMinutes(1);
     private static final int FAILURES_OF_A_PROBE = 2;
 
     private final AlertEvidence evidence;
@@ -50,14 +52,19 @@ public final class RepairWait {
         if (life.tracking().history().flapsAndIsClear()) {
             return new GroupState.Repair(now, now, 0);
         }
-        if (life.link().released()) {
-            return new GroupState.Repair(now, now.plus(AFTER_GUARD), GroupState.Repair.NEVER);
+        if (life.link().released() || isUnrepairedServer(life)) {
+            return new GroupState.Repair(now, now.plus(SHORT), GroupState.Repair.NEVER);
         }
         Duration asked = life.tracking().group().waitAfter();
         int readings = EffectsText.isAboutAProbe(life.alert())
                 ? FAILURES_OF_A_PROBE
                 : asked == null ? 1 : GroupState.Repair.NEVER;
         return new GroupState.Repair(now, now.plus(asked == null ? LONGEST : asked), readings);
+    }
+
+    /** A dead server follows a site that has paged first. The end of that site has repaired nothing for the server. */
+    static boolean isUnrepairedServer(Life life) {
+        return SeveralNodes.isLoss(life.alert()) && life.link().causeId() == null && life.tracking().group().waitAfter() == null;
     }
 
     /** Whether an alert with this wait has to page. Nobody is called for a problem that is gone, so it then does when that is back. */

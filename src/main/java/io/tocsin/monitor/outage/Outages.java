@@ -1,5 +1,7 @@
 package io.tocsin.monitor.outage;
 
+import io.tocsin.monitor.coverage.ResponseCoverage;
+import io.tocsin.model.Severity;
 import static io.tocsin.monitor.outage.TrackedOutage.FEWEST;
 import static io.tocsin.monitor.outage.TrackedOutage.TOGETHER;
 
@@ -188,6 +190,9 @@ public final class Outages implements AlertFollower {
         }
         if (NodeLosses.matters(alert)) {
             changedNodes.add(alert.node());
+            if (hasDiedSinceAResponse(alert)) {
+                worsened.add(alert.node());
+            }
         } else if (!alert.open()
                 && alert.alertType().equals(Outage.ALERT_TYPE)
                 && current.containsKey(alert.subject())) {
@@ -196,6 +201,13 @@ public final class Outages implements AlertFollower {
         if (fired && !current.isEmpty()) {
             firedAlerts.add(alert.id());
         }
+    }
+
+    /** Such a death is judged again with each change, as hours or an edit may bring it to a team that knows the server as answering. */
+    private boolean hasDiedSinceAResponse(Alert alert) {
+        TrackedOutage outage = alert.alertType().equals(ResponseCoverage.DEAD) ? latest.get(alert.node()) : null;
+        return outage != null && outage.responses.stream()
+                .anyMatch(one -> one.shown() != null && ResponseCoverage.server(ResponseCoverage.SILENT, alert.node(), Severity.INFO).orWorse().anyMatch(one.shown()::contains));
     }
 
     /**

@@ -92,7 +92,7 @@ public final class Addressing {
             if (interval != null && !keepsReminder(notice, notices)) {
                 reminders.put(receiver, due.plus(interval));
             }
-            if (notice.occasion().followsUp()) {
+            if (notice.occasion().followsUp() || bringsOverdueStep(notice, notices)) {
                 ungrouped.add(receiver);
             }
             if (team != null && due.isAfter(notices.now.plus(notice.audience().delay(receiver)))) {
@@ -101,6 +101,13 @@ public final class Addressing {
         }
         notices.countOn(notices.paging().withLastWords(LastWords.after(notices, postponed)));
         return new Addressed(lifeAfter(notices, reminders), notifications, ungrouped);
+    }
+
+    /** A step that is overdue when its problem returns is one message with that return, and waits for no group, as no step does. */
+    private static boolean bringsOverdueStep(Notice notice, Notices notices) {
+        return notices.hasResumed && notices.change.transitions.stream()
+                .filter(one -> one.kind() == ChangeKind.ESCALATED)
+                .anyMatch(step -> notices.audiences.own().named(step.to()).receivers().contains(notice.receiver()));
     }
 
     /** The notification of a notice without an audience, such as the end of an incident at a receiver that was removed. */
