@@ -4,7 +4,6 @@ import io.tocsin.bus.InvalidMessage;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.model.NodeSource;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,9 +16,8 @@ final class ConfiguredTargets {
 
     /** See {@link ScrapeSettings#listedTargets}. */
     static List<NodeSource> of(ScrapeSettings job, MappingSettings mapping, String cluster, String host) {
-        Duration ttl = job.every().multipliedBy(3).plus(job.timeout());
         return targets(job, mapping, cluster, host).stream()
-                .map(target -> new NodeSource(target.cluster(), target.node(), target.labels(), ttl, true))
+                .map(target -> new NodeSource(target.cluster(), target.node(), target.labels(), job.ttl(), true))
                 .toList();
     }
 

@@ -220,6 +220,11 @@ public record ScrapeSettings(
                 .toList();
     }
 
+    /** How long the readings of a scrape are fresh. */
+    Duration ttl() {
+        return every.multipliedBy(3).plus(timeout);
+    }
+
     /** Whether a target is scraped in the same way under other settings, wherever they find their targets. */
     boolean scrapesLike(ScrapeSettings other) {
         return requests().equals(other.requests());

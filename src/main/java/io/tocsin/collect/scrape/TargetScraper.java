@@ -1,28 +1,19 @@
 package io.tocsin.collect.scrape;
 
 import io.tocsin.bus.Decoded;
-import io.tocsin.bus.InvalidMessage;
-import io.tocsin.bus.SeriesChecks;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.Stagger;
 import io.tocsin.collect.TelemetryIntake;
-import io.tocsin.collect.metrics.ExporterSettings;
-import io.tocsin.collect.metrics.MetricSeries;
-import io.tocsin.collect.metrics.MetricType;
 import io.tocsin.collect.metrics.MetricsMapper;
-import io.tocsin.collect.metrics.OwnLabels;
 import io.tocsin.collect.metrics.ReportedNode;
-import io.tocsin.collect.metrics.SampleBatch;
+import io.tocsin.collect.scrape.PageReader.Scraped;
 import io.tocsin.connect.HttpTarget;
 import io.tocsin.model.CheckResult;
-import io.tocsin.model.Connection;
-import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.RuleCoverage;
 import io.tocsin.model.TargetLabels;
 import io.tocsin.model.Telemetry;
-import io.tocsin.model.Text;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
@@ -30,15 +21,11 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Scrapes one target at an interval. Reports its metrics, and whether it answers as a {@code health_check} with the name of the
@@ -53,15 +40,13 @@ final class TargetScraper {
     private final ScrapeTarget target;
     private final ScrapeRequest request;
     private final SharedLines lines;
-    private final Pattern dropped;
-    private final Duration ttl;
+    private final TargetCheck checks;
     private final TargetCoverage coverage;
     private final PageQueue.Place place;
     private final Set<ReportedNode> otherNodes;
     private Runnable stopTimer = () -> {};
     private Stage stage = Stage.IDLE;
     private boolean stopped;
-    private boolean sharesNode;
     private boolean sharesSeries;
 
     /** Whether the cluster has taken the {@link TargetLabels} of this scraper. */
@@ -70,20 +55,9 @@ final class TargetScraper {
     /** The series of the check that the cluster may know: the present one, and former ones until it knows that they are gone. */
     private final Set<String> checkSeries = new HashSet<>();
 
-    /** Whether the target has a metric of {@link ExporterSettings#OF_HOST}. */
-    private boolean describesHost;
-
-    /** Whether it runs on its node, as far as is known: other exporters may run elsewhere. */
-    private boolean isOnNode;
-
     private HttpTarget renewed;
-    private ExpositionParser<MetricSeries> parser;
-    private PageSeries pages;
-    private TargetPrograms programs;
+    private PageReader reader;
     private boolean outdated;
-
-    /** Whether the parser has read all of the last answer, so that a series which it does not know is new on the target. */
-    private boolean knowsAllSeries;
 
     /** Why the last page that was read counted as failed; null if it did not. A skipped page is taken to be like it. */
     private String pageError;
@@ -128,9 +102,6 @@ final class TargetScraper {
         PROCESSING
     }
 
-    /** What a scrape has found. */
-    private record Scraped(List<Telemetry> telemetry, ParsedScrape parsed) {}
-
     /** @param otherNodes gets, on any thread, what the target reports apart from its own series */
     TargetScraper(
             Scope scope,
@@ -149,18 +120,8 @@ final class TargetScraper {
         this.place = scope.queue().place(target.cluster());
         this.request = new ScrapeRequest(
                 ScrapeRequest.Wanted.metrics(job), http, scope.collector().bodyBytes());
-        this.parser = newParser();
-        this.programs = new TargetPrograms(scope.mapper().programs());
-        this.pages =
-                new PageSeries(scope.mapper(), job, target, scope.collector().now());
-        this.dropped = job.drop().isEmpty()
-                ? null
-                : Pattern.compile(job.drop().stream()
-                        .map(name -> Pattern.quote(name).replace("*", "\\E.*\\Q"))
-                        .collect(Collectors.joining("|")));
-        this.ttl = job.every().multipliedBy(3).plus(job.timeout());
-        this.isOnNode = target.address().host().equals(target.node())
-                || ExporterSettings.PORTS_OF_HOST.contains(target.address().port());
+        this.reader = newReader();
+        this.checks = new TargetCheck(scope.mapping(), job, target);
     }
 
     ScrapeTarget target() {
@@ -174,17 +135,19 @@ final class TargetScraper {
      * @param series whether another one has the same {@link ScrapeTarget#seriesKey} too, so that only further labels tell them apart
      */
     void shares(boolean node, boolean series) {
-        sharesNode = node;
+        checks.sharesNode(node);
         sharesSeries = series;
     }
 
-    private ExpositionParser<MetricSeries> newParser() {
-        return new ExpositionParser<>(
-                this::series,
-                scope.mapper().places(),
+    private PageReader newReader() {
+        return new PageReader(
+                scope.mapping(),
+                scope.mapper(),
+                job,
+                target,
                 lines,
-                job.limits().samples(),
-                job.honorTimestamps() ? MetricSeries::isOld : null);
+                otherNodes,
+                scope.collector().now());
     }
 
     /** Converts the samples of the next scrape as the settings of exporters are then. */
@@ -227,7 +190,7 @@ final class TargetScraper {
 
     /** Releases what the conversion knows of the series. */
     private void end() {
-        parser.end(scope.mapper().batch(scope.collector().now(), ttl)::add);
+        reader.end(scope.collector().now());
     }
 
     private void scrape() {
@@ -260,12 +223,7 @@ final class TargetScraper {
         if (outdated) {
             outdated = false;
             end();
-            knowsAllSeries = false;
-            describesHost = false;
-            parser = newParser();
-            programs = new TargetPrograms(scope.mapper().programs());
-            pages = new PageSeries(
-                    scope.mapper(), job, target, scope.collector().now());
+            reader = newReader();
         }
         long from = System.nanoTime();
         request.send().onComplete(fetched -> {
@@ -309,11 +267,7 @@ final class TargetScraper {
     private Scraped read(ScrapeRequest.Answer answer, Instant now) {
         ScrapeRequest.Body text = request.text(answer);
         boolean openMetrics = ScrapeProtocol.of(answer.type(), job.fallbackProtocol()) == ScrapeProtocol.OPEN_METRICS;
-        SampleBatch batch = scope.mapper().batch(now, ttl).scraped();
-        ParsedScrape parsed =
-                parser.parse(text.bytes(), text.length(), openMetrics, now.toEpochMilli(), pages.into(batch, now));
-        knowsAllSeries = parsed.limit() == null && (knowsAllSeries || parsed.samples() > 0 || parsed.problem() == null);
-        return new Scraped(batch.telemetry(), parsed);
+        return reader.read(text, openMetrics, now);
     }
 
     private Future<Void> report(AsyncResult<Scraped> done, Instant received) {
@@ -345,7 +299,7 @@ final class TargetScraper {
                         .increment(lines));
         if (error == null) {
             coverage.scraped(done.result().telemetry());
-            programs.scraped(done.result().telemetry(), target.node());
+            reader.programs().scraped(done.result().telemetry(), target.node());
         }
         return take(
                 done.succeeded() ? done.result().telemetry() : List.of(),
@@ -388,16 +342,7 @@ final class TargetScraper {
     private List<Telemetry> announcement(HealthCheck check) {
         List<Telemetry> telemetry = new ArrayList<>();
         if (!announced && !sharesSeries) {
-            Head head = Head.of(target.cluster(), target.node(), check.receivedAt(), null);
-            telemetry.add(new TargetLabels(
-                            head.labelled(check.labels()),
-                            job.job(),
-                            target.address().shown(),
-                            sharesNode,
-                            job.honorLabels(),
-                            scope.mapper().infoLabels(),
-                            scope.mapper().computedNames())
-                    .message());
+            telemetry.add(checks.labels(check, scope.mapper()));
         }
         return telemetry;
     }
@@ -428,7 +373,7 @@ final class TargetScraper {
     private Future<Void> take(List<Telemetry> scraped, ParsedScrape page, HealthCheck check, Instant readingsAt) {
         List<Telemetry> telemetry = announcement(check);
         telemetry.addAll(scraped);
-        List<Telemetry> ends = pages.finish(page, check.receivedAt(), ttl);
+        List<Telemetry> ends = reader.pages().finish(page, check.receivedAt(), job.ttl());
         telemetry.addAll(ends);
         telemetry.add(markedIfBehind(check, readingsAt));
         checkSeries.add(check.key());
@@ -440,7 +385,7 @@ final class TargetScraper {
                 .onSuccess(taken -> announced = true)
                 .onSuccess(taken -> former.forEach(checkSeries::remove))
                 .onSuccess(taken -> lastEvaluated = readingsAt.isAfter(lastEvaluated) ? readingsAt : lastEvaluated)
-                .onFailure(cause -> pages.undelivered(ends))
+                .onFailure(cause -> reader.pages().undelivered(ends))
                 .onFailure(cause -> notEvaluated(cause, check, !scraped.isEmpty()))
                 .mapEmpty();
     }
@@ -460,14 +405,6 @@ final class TargetScraper {
     }
 
     private HealthCheck check(CheckResult result, ScrapeRequest.Failed failed, Instant now) {
-        Map<String, String> labels = new HashMap<>(target.labels());
-        scope.mapping().node().forEach(label -> labels.remove(label, target.node()));
-        scope.mapping().cluster().forEach(label -> labels.remove(label, target.cluster()));
-        Set<String> information = new HashSet<>(labels.keySet());
-        if (sharesNode) {
-            information.removeAll(ScrapeTarget.IDENTITY);
-        }
-        information.remove(ScrapeTarget.PROBED_BY);
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("url", target.address().shown());
         details.put("samples", samples);
@@ -475,15 +412,7 @@ final class TargetScraper {
         if (failed instanceof ScrapeRequest.Unresolved) {
             details.put(HealthCheck.UNRESOLVED, true);
         }
-        if (target.isProbed() && result != CheckResult.PASS) {
-            details.put(HealthCheck.CONNECTION, Connection.UNKNOWN.wire());
-        } else if (failed != null && failed.connection != null) {
-            isOnNode |= describesHost;
-            details.put(HealthCheck.CONNECTION, (isOnNode ? failed.connection : Connection.UNKNOWN).wire());
-        }
-        if (result == CheckResult.PASS && describesHost && job.every().compareTo(ExporterSettings.PROOF_EVERY) <= 0) {
-            details.put(HealthCheck.ANSWERED_BY_NODE, true);
-        }
+        details.putAll(checks.evidence(result, failed == null ? null : failed.connection, reader.describesHost()));
         if (request.address() != null) {
             details.put("address", request.address());
         }
@@ -493,9 +422,7 @@ final class TargetScraper {
         if (problem != null) {
             details.put("problem", problem);
         }
-        Head head = new Head(target.cluster(), target.node(), now, now, labels, ttl, true, null, information);
-        String shown = error == null ? null : target.address().shown() + ": " + error;
-        return scope.collector().stretched(new HealthCheck(head, job.job(), result, tookMs, details, shown));
+        return scope.collector().stretched(checks.of(result, tookMs, details, error, now));
     }
 
     private void overloaded() {
@@ -516,87 +443,6 @@ final class TargetScraper {
         scope.collector().registry().counter(name, tags).increment();
     }
 
-    /** The series of a sample, with the labels of the target. */
-    private MetricSeries series(String name, MetricType type, Map<String, String> own) throws SeriesText.Unreadable {
-        describesHost |= ExporterSettings.OF_HOST.contains(name);
-        programs.found(name);
-        Map<String, String> labels = labelsOf(name, own);
-        if (dropped != null && dropped.matcher(name).matches()) {
-            return pages.found(scope.mapper().dropped(name, type, labels));
-        }
-        check("name of the metric", name.length(), job.limits().labelName(), "label_name_length_limit");
-        check("number of labels of " + name, labels.size(), job.limits().labels(), "label_limit");
-        for (Map.Entry<String, String> label : own.entrySet()) {
-            check(
-                    "name of a label of " + name,
-                    label.getKey().length(),
-                    job.limits().labelName(),
-                    "label_name_length_limit");
-            check(
-                    "length of label " + label.getKey() + " of " + name,
-                    label.getValue().length(),
-                    job.limits().labelValue(),
-                    "label_value_length_limit");
-        }
-        checkName(name, scope.mapping().clusterOf(labels));
-        checkName(name, scope.mapping().nodeOf(labels));
-        boolean relayed = isRelayed(labels);
-        if (relayed) {
-            labels.put(Head.RELAYED, "");
-            scope.mapper().ownLabels().noteFormerName(labels);
-        }
-        boolean elsewhere = relayed
-                || !target.cluster()
-                        .equals(Objects.requireNonNullElse(scope.mapping().clusterOf(labels), Head.DEFAULT_CLUSTER));
-        if (elsewhere && otherNodes.size() < ReportedNode.MOST) {
-            otherNodes.add(ReportedNode.of(labels, scope.mapping()));
-        }
-        MetricSeries series = scope.mapper().series(name, type, labels);
-        if (knowsAllSeries && !series.ignored() && !pages.isMissing(series)) {
-            series.appeared();
-        }
-        return pages.found(series);
-    }
-
-    /** A sample that has an {@code instance} comes from elsewhere, as by federation, so its node and cluster are those of a target. */
-    private Map<String, String> labelsOf(String name, Map<String, String> own) {
-        Map<String, String> arrived = target.labelsOf(own, job.honorLabels());
-        OwnLabels ownLabels = scope.mapper().ownLabels();
-        List<String> colliding = ownLabels.of(name, own, !job.honorLabels() && !own.containsKey("instance"));
-        if (colliding.isEmpty()) {
-            return arrived;
-        }
-        Map<String, String> taken = target.labelsOf(OwnLabels.exported(own, colliding), job.honorLabels());
-        ownLabels.moved(arrived, taken);
-        return taken;
-    }
-
-    /** Whether a sample says that it is of another node or process than the target, so that it gives its node no labels. */
-    private boolean isRelayed(Map<String, String> labels) {
-        String node = scope.mapping().nodeOf(labels);
-        return node != null && !node.equals(target.node())
-                || !Objects.equals(labels.get("job"), target.labels().get("job"))
-                || !Objects.equals(labels.get("instance"), target.labels().get("instance"));
-    }
-
-    private static void check(String what, int found, int most, String key) throws SeriesText.Unreadable {
-        if (found > most) {
-            throw new SeriesText.Unreadable(
-                    Text.cut(what, 200) + ": " + found, "at most " + most + ", the limit " + key);
-        }
-    }
-
-    /** Checks the name of a cluster or node as those of all messages are. */
-    private static void checkName(String metric, String name) throws SeriesText.Unreadable {
-        try {
-            if (name != null) {
-                SeriesChecks.name(metric, "labels", Text.clean(name));
-            }
-        } catch (InvalidMessage fault) {
-            throw new SeriesText.Unreadable(fault);
-        }
-    }
-
     /** The state for people. */
     JsonObject status() {
         return new JsonObject()
@@ -612,6 +458,6 @@ final class TargetScraper {
                 .put("error", error)
                 .put("problem", problem)
                 .mergeIn(coverage.status())
-                .mergeIn(programs.status());
+                .mergeIn(reader.programs().status());
     }
 }
