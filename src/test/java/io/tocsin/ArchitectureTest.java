@@ -67,10 +67,10 @@ class ArchitectureTest {
             "api",
             "report",
             "notify",
+            "scenario",
             "collect",
             "recover",
             "plugin",
-            "scenario",
             "replay",
             "monitor",
             "record",
@@ -349,6 +349,7 @@ class ArchitectureTest {
             replay | monitor.lane |                              | a replay cannot touch what is evaluated
             monitor.simulate | store | Transaction ClusterSnapshot StoredForm DeliveryPlan DeliveryQueue DeliveryTraits OutageMessage Outcome | a simulated cluster keeps nothing on disk
             cli    | api   | AccountChanges AccountsSettings HttpSettings Runbooks Manual ManualPage | user, token and check read and change the files of accounts, and check and help read runbooks and the manual as the server does
+            scenario | collect | SimulatedTargets Conversion ScrapeSettings MappingSettings | a scenario reads pages as a scrape does, and fetches none
             scenario | monitor.alert | Signal                    | a scenario acknowledges; what that does is the lifecycle's
             """)
     void seesOnlyAPartOf(String area, String other, String names, String reason) {

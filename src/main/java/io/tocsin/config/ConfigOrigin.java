@@ -66,6 +66,10 @@ public final class ConfigOrigin {
         this.leftOut = List.copyOf(leftOut);
     }
 
+    ConfigSource source() {
+        return source;
+    }
+
     /** The configuration file, which may be missing; null for none. */
     public Path file() {
         return source.file();

@@ -12,9 +12,11 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Messages, facts and values in one short line without control characters. */
 final class FactText {
@@ -42,13 +44,20 @@ final class FactText {
         return Text.clean(text.toString());
     }
 
-    /** A series with the first and the last of some of its samples. */
-    static String samples(ScenarioSeries series, int from, int count) {
-        int last = Math.min(from + count, series.samples().size()) - 1;
-        return series.name()
-                + ' '
-                + sample(series.samples().get(from))
-                + (last == from ? "" : " … " + sample(series.samples().get(last)));
+    /** Each series with its first and last sample in some scrapes, from this one on. */
+    static Stream<String> samples(Scenario.Scrape first, int count) {
+        int from = first.interval();
+        return Stream.concat(
+                first.series().stream().map(series -> samples(series.name(), series.samples(), from, count)),
+                first.targets().stream()
+                        .flatMap(target -> target.lines().stream())
+                        .filter(line -> from < line.samples().size())
+                        .map(line -> samples(line.written(), line.samples(), from, count)));
+    }
+
+    private static String samples(String name, List<SeriesNotation.Sample> samples, int from, int count) {
+        int last = Math.min(from + count, samples.size()) - 1;
+        return name + ' ' + sample(samples.get(from)) + (last == from ? "" : " … " + sample(samples.get(last)));
     }
 
     private static String sample(SeriesNotation.Sample sample) {

@@ -1,5 +1,6 @@
 package io.tocsin.scenario;
 
+import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Limit;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -24,13 +26,15 @@ public final class GuardCheck {
 
     private final CaseThreads threads;
     private final Duration limit;
+    private final Conversion.Loader site;
 
     /** @param threads what cases run on */
-    public GuardCheck(CaseThreads threads) {
-        this(threads, Duration.ofSeconds(MAX_SECONDS));
+    public GuardCheck(CaseThreads threads, Conversion.Loader site) {
+        this(threads, site, Duration.ofSeconds(MAX_SECONDS));
     }
 
-    GuardCheck(CaseThreads threads, Duration limit) {
+    GuardCheck(CaseThreads threads, Conversion.Loader site, Duration limit) {
+        this.site = site;
         this.threads = threads;
         this.limit = limit;
     }
@@ -104,8 +108,8 @@ public final class GuardCheck {
         private final boolean rulesDiffer;
 
         private Run(RuleSet inForce, RuleSet edited) {
-            before = new ScenarioRunner(inForce, threads);
-            after = new ScenarioRunner(edited, threads);
+            before = new ScenarioRunner(inForce, threads, Set.of(), site);
+            after = new ScenarioRunner(edited, threads, Set.of(), site);
             rulesDiffer = !inForce.hash().equals(edited.hash());
         }
 

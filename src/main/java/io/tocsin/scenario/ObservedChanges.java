@@ -379,7 +379,7 @@ final class ObservedChanges {
             repeated = null;
             String repetition = timesSent == 1 ? "" : "  ×" + timesSent + " until " + Text.duration(lastSent);
             Stream<String> texts = action instanceof Scenario.Scrape scrape
-                    ? scrape.series().stream().map(series -> FactText.samples(series, scrape.interval(), timesSent))
+                    ? FactText.samples(scrape, timesSent)
                     : ((Scenario.Send) action).messages().stream().map(message -> FactText.message(message.json()));
             texts.forEach(text -> add(new TimelineEvent(firstSent, "telemetry", text + repetition, 0)));
         }

@@ -1,5 +1,6 @@
 package io.tocsin.scenario;
 
+import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleFolderListing;
 import io.tocsin.evaluate.parse.RuleProblem;
@@ -21,6 +22,7 @@ public final class ReloadScenarios {
     private final Duration limit;
     private final CaseThreads threads;
     private final Set<String> missing;
+    private final Conversion.Loader site;
 
     /**
      * For any rules.
@@ -29,11 +31,12 @@ public final class ReloadScenarios {
      * @param threads what cases run on
      */
     public ReloadScenarios(Duration limit, CaseThreads threads) {
-        this(limit, threads, Set.of());
+        this(limit, threads, Set.of(), Conversion::shipped);
     }
 
-    /** The same for a site whose configuration lacks some receivers of the default rules, such as {@code slack}. */
-    public ReloadScenarios(Duration limit, CaseThreads threads, Set<String> missing) {
+    /** The same for a site with its mappings, which may lack some receivers of the default rules, such as {@code slack}. */
+    public ReloadScenarios(Duration limit, CaseThreads threads, Set<String> missing, Conversion.Loader site) {
+        this.site = site;
         this.missing = missing;
         this.limit = limit;
         this.threads = threads;
@@ -66,7 +69,7 @@ public final class ReloadScenarios {
      */
     public Result run(RuleSet rules, Path folder, UnaryOperator<List<String>> files, BooleanSupplier giveWay) {
         long end = System.nanoTime() + limit.toNanos();
-        ScenarioRunner runner = new ScenarioRunner(rules, threads, missing);
+        ScenarioRunner runner = new ScenarioRunner(rules, threads, missing, site);
         RuleFolderListing tree = RuleFolderListing.of(folder, ScenarioFile.ENDING);
         List<RuleProblem> problems = rules.rules().stream()
                 .filter(rule -> !rules.isRouteRow(rule))

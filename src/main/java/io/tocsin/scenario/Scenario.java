@@ -65,6 +65,13 @@ public record Scenario(String file, String description, List<Case> cases, boolea
             OnCallSettings onCall,
             Set<String> pagerDuty,
             List<TimedAction> timeline) {
+        /** Whether it has the key {@code scraped}. */
+        boolean hasTargets() {
+            return timeline.stream()
+                    .anyMatch(one -> one.action() instanceof Scrape scrape
+                            && !scrape.targets().isEmpty());
+        }
+
         /** The time from its beginning to its last action. */
         Duration length() {
             return timeline.isEmpty()
@@ -88,11 +95,11 @@ public record Scenario(String file, String description, List<Case> cases, boolea
     record Send(List<ScenarioMessage> messages) implements Action {}
 
     /**
-     * Takes a sample of each series of the case.
+     * Takes a sample of each series of the case, and scrapes its targets.
      *
      * @param interval the number of the sample, from 0
      */
-    record Scrape(List<ScenarioSeries> series, int interval) implements Action {}
+    record Scrape(List<ScenarioSeries> series, List<ScenarioTarget> targets, int interval) implements Action {}
 
     /**
      * Gives a person's command to the only open alert that matches.

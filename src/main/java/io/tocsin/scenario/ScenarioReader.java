@@ -44,6 +44,8 @@ public final class ScenarioReader {
             "oncall",
             "pagerduty",
             "interval",
+            "scraped",
+            "types",
             "series",
             "readings",
             "timeline");

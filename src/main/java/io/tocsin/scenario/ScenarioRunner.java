@@ -1,5 +1,6 @@
 package io.tocsin.scenario;
 
+import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.stuck.WorkTracker;
 import io.tocsin.model.Alert;
@@ -10,6 +11,7 @@ import io.tocsin.model.Topology;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Recipients;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +29,7 @@ import java.util.stream.Collectors;
 /**
  * Runs cases under one rule set, with the shipped receivers and those that the rules route to. Thread-safe.
  *
- * <p>A default scenario runs without the site's tables of routes and exceptions. If one of its cases fails, it runs again with the
+ * <p>A default scenario runs without the site's mappings, routes and exceptions. If one of its cases fails, it runs again with the
  * {@link DefaultRouting}. The site's routing comes first because that costs nothing, and because a site may have adapted the case to it.
  */
 public final class ScenarioRunner {
@@ -44,18 +46,28 @@ public final class ScenarioRunner {
     private final RuleSet withoutExceptions;
     private final RuleSet withoutSiteTables;
     private final DefaultRouting defaultRouting;
+    private final Conversion.Loader site;
 
-    /** Runs cases against these rules. A case fails if a rule does not return within ten seconds. */
+    /** Null until a case has needed it; guarded by this. */
+    private Conversion loaded;
+
+    /** Runs cases against these rules and the default mappings. A case fails if a rule does not return within ten seconds. */
     public ScenarioRunner(RuleSet rules) {
-        this(rules, new CaseThreads(MAX_ACTION_TIME));
+        this(rules, Conversion::shipped);
+    }
+
+    /** The same with a site's mappings, which are read when the first of its own cases has scraped samples. */
+    public ScenarioRunner(RuleSet rules, Conversion.Loader site) {
+        this(rules, new CaseThreads(MAX_ACTION_TIME), Set.of(), site);
     }
 
     ScenarioRunner(RuleSet rules, CaseThreads threads) {
-        this(rules, threads, Set.of());
+        this(rules, threads, Set.of(), Conversion::shipped);
     }
 
     /** @param missing those of the shipped receivers that lead nowhere in the site's configuration */
-    ScenarioRunner(RuleSet rules, CaseThreads threads, Set<String> missing) {
+    ScenarioRunner(RuleSet rules, CaseThreads threads, Set<String> missing, Conversion.Loader site) {
+        this.site = site;
         this.missing = missing;
         this.rules = rules;
         this.threads = threads;
@@ -123,7 +135,7 @@ public final class ScenarioRunner {
                 .result;
     }
 
-    /** @param observed null if a rule did not return */
+    /** @param observed null if a rule did not return, or the mappings are invalid */
     private record Played(CaseResult result, ObservedChanges observed) {
         boolean hasFailedRule() {
             return result.mismatches().stream().anyMatch(one -> one.list().equals("rule"));
@@ -159,18 +171,19 @@ public final class ScenarioRunner {
         long began = System.nanoTime();
         AtomicReference<Scenario.TimedAction> current = new AtomicReference<>();
         try {
-            Played played = threads.run(tracker -> play(under, file, one, tracker, current, giveWay));
+            Conversion conversion = one.hasTargets() ? conversion(file) : null;
+            Played played = threads.run(tracker -> play(under, file, one, conversion, tracker, current, giveWay));
             if (played == null) {
                 throw new CancellationException();
             }
             return played;
-        } catch (CaseThreads.StuckException stuck) {
+        } catch (CaseThreads.StuckException | IOException fault) {
             Scenario.TimedAction at = current.get();
             ExpectationMismatch failure = ExpectationMismatch.failed(
                     at == null ? Duration.ZERO : at.at(),
                     at == null ? one.line() : at.line(),
-                    "rule",
-                    Text.clean(stuck.getMessage()));
+                    fault instanceof IOException ? "mappings" : "rule",
+                    Text.clean(fault.getMessage()));
             CaseResult result = new CaseResult(
                     file,
                     one.line(),
@@ -184,10 +197,21 @@ public final class ScenarioRunner {
         }
     }
 
+    private synchronized Conversion conversion(String file) throws IOException {
+        if (ShippedRules.scenarioAt(file).isPresent()) {
+            return Conversion.shipped();
+        }
+        if (loaded == null) {
+            loaded = site.load();
+        }
+        return loaded;
+    }
+
     private Played play(
             RuleSet under,
             String file,
             Scenario.Case one,
+            Conversion conversion,
             WorkTracker tracker,
             AtomicReference<Scenario.TimedAction> current,
             BooleanSupplier giveWay) {
@@ -222,7 +246,7 @@ public final class ScenarioRunner {
                     firedBefore = simulator.fired();
                     add(observed, action, found.isEmpty() ? "expect" : "failed", "line " + action.line());
                 } else {
-                    mismatches.addAll(act(simulator, observed, action));
+                    mismatches.addAll(act(simulator, observed, action, conversion));
                 }
                 tracker.end(work);
             }
@@ -288,13 +312,13 @@ public final class ScenarioRunner {
     }
 
     private static List<ExpectationMismatch> act(
-            ScenarioSimulator simulator, ObservedChanges observed, Scenario.TimedAction action) {
+            ScenarioSimulator simulator, ObservedChanges observed, Scenario.TimedAction action, Conversion conversion) {
         if (action.action() instanceof Scenario.Send send) {
             observed.timeline().sent(action.at(), send);
             simulator.send(send);
         } else if (action.action() instanceof Scenario.Scrape scrape) {
             observed.timeline().scraped(action.at(), scrape);
-            simulator.scrape(scrape);
+            simulator.scrape(scrape, conversion);
         } else if (action.action() instanceof Scenario.Respond response) {
             return command(observed, action, response, simulator);
         } else if (action.action() instanceof Scenario.AddSilence silence) {

@@ -1,5 +1,6 @@
 package io.tocsin.scenario;
 
+import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
@@ -163,8 +164,8 @@ final class ScenarioSimulator implements AutoCloseable {
         put(send.messages().stream().map(message -> message.at(now)).toList());
     }
 
-    void scrape(Scenario.Scrape scrape) {
-        put(scraper.readings(scrape, now));
+    void scrape(Scenario.Scrape scrape, Conversion conversion) {
+        put(scraper.readings(scrape, conversion, now));
     }
 
     private void put(List<Telemetry> all) {

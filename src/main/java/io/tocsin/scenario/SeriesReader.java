@@ -1,5 +1,6 @@
 package io.tocsin.scenario;
 
+import io.tocsin.collect.MappingSettings;
 import io.tocsin.evaluate.parse.MatcherList;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.HealthCheck;
@@ -19,10 +20,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Reads the keys {@code series} and {@code interval} of one case. */
+/** Reads the keys {@code series}, {@code scraped} and {@code interval} of one case. */
 final class SeriesReader {
     @Limit("samples in the series of a scenario case")
     static final int MAX_SAMPLES = 200_000;
@@ -39,33 +42,45 @@ final class SeriesReader {
 
     private final ScenarioProblems problems;
     private final Map<String, Integer> lineByKey = new HashMap<>();
+    private final List<ScenarioSeries> all = new ArrayList<>();
+    private final TargetsReader scraped;
     private int samplesLeft = MAX_SAMPLES;
 
     SeriesReader(ScenarioProblems problems) {
         this.problems = problems;
+        this.scraped = new TargetsReader(problems);
     }
 
     /** One scrape of all series for each interval in which any of them has a sample, up to the end of the case. */
     List<Scenario.TimedAction> scrapes(YamlNode.Mapping oneCase, Duration end) {
         Duration interval = interval(oneCase);
-        YamlNode node = oneCase.get("series");
-        if (!(node instanceof YamlNode.Mapping lines) || lines.entries().isEmpty()) {
-            if (node != null) {
-                problems.expected(node, "series", "lines such as " + EXAMPLE);
-            } else if (oneCase.get("interval") != null) {
-                problems.missing(oneCase, "series", "lines such as " + EXAMPLE + ", or no interval");
-            }
-            return List.of();
+        List<String> keys = Stream.of("scraped", "series")
+                .filter(key -> oneCase.get(key) != null)
+                .toList();
+        if (keys.isEmpty() && oneCase.get("interval") != null) {
+            problems.missing(oneCase, "series", "lines such as " + EXAMPLE + ", or no interval");
         }
-        List<ScenarioSeries> all = new ArrayList<>();
-        lines.entries().forEach((name, entry) -> read(name, entry, interval, all));
+        for (String key : keys) {
+            if (oneCase.get(key) instanceof YamlNode.Mapping lines
+                    && !lines.entries().isEmpty()) {
+                lines.entries().forEach((name, entry) -> read(key, name, entry, interval));
+            } else {
+                problems.expected(oneCase.get(key), key, "lines such as " + EXAMPLE);
+            }
+        }
+        List<ScenarioTarget> targets = scraped.targets(oneCase, interval);
+        int pages = targets.stream().mapToInt(ScenarioTarget::length).max().orElse(0);
         int longest = all.stream().mapToInt(one -> one.samples().size()).max().orElse(0);
         all.replaceAll(one -> one.missingUntil(longest + SeriesEnd.SCRAPES - 1));
         List<Scenario.TimedAction> scrapes = new ArrayList<>();
         List<ScenarioSeries> going = reaching(all, 0);
-        for (int i = 0; !going.isEmpty() && interval.multipliedBy(i).compareTo(end) <= 0; i++) {
+        for (int i = 0;
+                (!going.isEmpty() || i < pages) && interval.multipliedBy(i).compareTo(end) <= 0;
+                i++) {
             scrapes.add(new Scenario.TimedAction(
-                    interval.multipliedBy(i), oneCase.place("series").line(), new Scenario.Scrape(going, i)));
+                    interval.multipliedBy(i),
+                    oneCase.place(keys.get(0)).line(),
+                    new Scenario.Scrape(going, targets, i)));
             going = reaching(going, i + 1);
         }
         return scrapes;
@@ -95,9 +110,9 @@ final class SeriesReader {
         return DEFAULT_INTERVAL;
     }
 
-    private void read(String name, YamlNode.Entry entry, Duration interval, List<ScenarioSeries> all) {
+    private void read(String key, String name, YamlNode.Entry entry, Duration interval) {
         if (!(entry.value() instanceof YamlNode.Scalar values) || values.text() == null) {
-            problems.expected(entry.value(), "series", "values such as 0+10x60");
+            problems.expected(entry.value(), key, "values such as 0+10x60");
             return;
         }
         SettingPlace place = entry.key();
@@ -106,7 +121,14 @@ final class SeriesReader {
             if (!parts.matches()) {
                 throw new IllegalArgumentException("found " + Text.quoted(name, 80) + "; write " + EXAMPLE);
             }
-            ScenarioMessage message = message(parts.group(1), labels(parts.group(2)), interval);
+            String metric = parts.group(1);
+            JsonObject written = labels(parts.group(2));
+            Map<String, String> labels = key.equals("scraped") ? scraped.labels(metric, written, place) : null;
+            if (labels != null) {
+                written = new JsonObject(new TreeMap<String, Object>(labels))
+                        .put("node", MappingSettings.DEFAULT.nodeOf(labels));
+            }
+            ScenarioMessage message = message(metric, written, interval);
             Integer first = lineByKey.putIfAbsent(((Reading) message.telemetry()).key(), place.line());
             if (first != null) {
                 throw new IllegalArgumentException("line " + first + " has the same series; join their values");
@@ -114,12 +136,16 @@ final class SeriesReader {
             place = values.place();
             List<Sample> samples = SeriesNotation.expand(values.text(), samplesLeft);
             samplesLeft -= samples.size();
-            if (message.telemetry() instanceof HealthCheck) {
+            if (message.telemetry() instanceof HealthCheck || labels != null && metric.equals("up")) {
                 samples.forEach(SeriesReader::checkResult);
             }
-            all.add(new ScenarioSeries(Text.clean(name), CounterRate.isCounter(parts.group(1)), message, samples));
+            if (labels == null) {
+                all.add(new ScenarioSeries(Text.clean(name), CounterRate.isCounter(metric), message, samples));
+            } else {
+                scraped.add(new ScenarioTarget.Line(Text.clean(name), metric, labels, samples));
+            }
         } catch (IllegalArgumentException invalid) {
-            problems.add(place, "series: " + Text.clean(invalid.getMessage()), "");
+            problems.add(place, key + ": " + Text.clean(invalid.getMessage()), "");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.tocsin.scenario;
 
+import io.tocsin.collect.metrics.Conversion;
+import io.tocsin.collect.scrape.SimulatedTargets;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.HealthCheck;
@@ -16,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Makes readings of the samples of a case's series as a scrape job does, with each node as one target. */
+/**
+ * Makes readings of the samples of a case. Those under {@code scraped} are read from pages. Those under {@code series} pass no mappings,
+ * and each node counts as one target.
+ */
 final class SimulatedScraper {
     private final Map<ScenarioSeries, CounterRate> counters = new IdentityHashMap<>();
 
@@ -25,7 +30,26 @@ final class SimulatedScraper {
 
     private final SimulatedEnds ends = new SimulatedEnds();
 
-    List<Telemetry> readings(Scenario.Scrape scrape, Instant now) {
+    private final Map<ScenarioTarget, SimulatedTargets.Target> targets = new IdentityHashMap<>();
+
+    /** @param conversion may be null if the case has no targets */
+    List<Telemetry> readings(Scenario.Scrape scrape, Conversion conversion, Instant now) {
+        if (targets.size() < scrape.targets().size()) {
+            SimulatedTargets all = new SimulatedTargets(conversion);
+            scrape.targets().forEach(one -> targets.put(one, all.add(one.labels(), one.every(), now)));
+        }
+        List<Telemetry> readings = ofSeries(scrape, now);
+        for (ScenarioTarget one : scrape.targets()) {
+            if (one.isDown(scrape.interval())) {
+                readings.addAll(targets.get(one).refuses(now));
+            } else if (one.isScraped(scrape.interval())) {
+                readings.addAll(targets.get(one).answers(one.page(scrape.interval()), now));
+            }
+        }
+        return readings;
+    }
+
+    private List<Telemetry> ofSeries(Scenario.Scrape scrape, Instant now) {
         List<Telemetry> readings = new ArrayList<>();
         Set<List<String>> answered = new HashSet<>();
         for (ScenarioSeries series : scrape.series()) {

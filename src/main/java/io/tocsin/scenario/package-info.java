@@ -8,6 +8,7 @@
  *   <li>{@link ScenarioReader} reads the keys of a file, {@link TimelineReader} its timeline, and
  *       {@link ExpectationReader} what it expects.
  *   <li>{@link SeriesReader} reads the series of a case, and {@link SimulatedScraper} makes readings of their samples.
+ *       {@link TargetsReader} groups the scraped ones into targets, whose pages {@code collect} reads.
  *   <li>{@link ReadingsReader} reads the readings of a case, and {@link FiringPeriods} checks {@code fires} and
  *       {@code does_not_fire}. {@link GuardCheck} decides whether guards let an edit of the rules pass.
  *   <li>{@link FailureExplanation} words the reason of a failure, and {@link LinesToChange} quotes its lines.

@@ -3,6 +3,7 @@ package io.tocsin.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Slow;
+import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
 import java.nio.file.Files;
@@ -101,7 +102,7 @@ class EditedDefaultsTest {
             CaseThreads threads = new CaseThreads(Duration.ofMinutes(1));
             Path memory = RULES.resolve(MEMORY + ScenarioFile.ENDING);
             assertThat(failed(new ScenarioRunner(rules, threads), memory)).isEmpty();
-            assertThat(failed(new ScenarioRunner(rules, threads, Set.of("slack")), memory))
+            assertThat(failed(new ScenarioRunner(rules, threads, Set.of("slack"), Conversion::shipped), memory))
                     .isNotEmpty();
         }
     }

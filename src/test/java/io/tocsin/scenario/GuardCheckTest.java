@@ -3,6 +3,7 @@ package io.tocsin.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblem;
 import java.time.Duration;
@@ -46,7 +47,7 @@ class GuardCheckTest {
             String hold, Map<String, String> guards, String newHold, Map<String, String> newGuards) throws Exception {
         try (RuleSet before = rules(hold, "warning");
                 RuleSet after = rules(newHold, "warning")) {
-            return new GuardCheck(threads, Duration.ofMinutes(5))
+            return new GuardCheck(threads, Conversion::shipped, Duration.ofMinutes(5))
                     .judge(new GuardCheck.Version(before, guards), new GuardCheck.Version(after, newGuards));
         }
     }
@@ -122,7 +123,7 @@ class GuardCheckTest {
         try (RuleSet before = rules("5m", "warning");
                 RuleSet after = rules("6m", "warning")) {
             Map<String, String> guards = Map.of(FILE, NOISE);
-            assertThat(errors(new GuardCheck(threads, Duration.ZERO)
+            assertThat(errors(new GuardCheck(threads, Conversion::shipped, Duration.ZERO)
                             .judge(new GuardCheck.Version(before, guards), new GuardCheck.Version(after, guards))))
                     .singleElement()
                     .asString()

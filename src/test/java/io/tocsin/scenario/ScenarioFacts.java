@@ -1,5 +1,6 @@
 package io.tocsin.scenario;
 
+import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.oncall.Recipients;
@@ -50,7 +51,7 @@ public final class ScenarioFacts {
                     if (timed.action() instanceof Scenario.Send send) {
                         simulator.send(send);
                     } else if (timed.action() instanceof Scenario.Scrape scrape) {
-                        simulator.scrape(scrape);
+                        simulator.scrape(scrape, Conversion.shipped());
                     } else if (timed.action() instanceof Scenario.Expect) {
                         simulator.monitors().forEach(this::note);
                     }

@@ -124,9 +124,16 @@ public record ProductServices(
      * @param junit a file or folder for JUnit XML; null for none
      * @param watch whether to rerun when a file changes
      * @param verbose whether to print the timeline of every case
+     * @param config the configuration file whose mappings apply; null for that of the rules
      */
     public record TestOptions(
-            List<Path> paths, Path rules, List<String> cases, Path junit, boolean watch, boolean verbose) {
+            List<Path> paths, Path rules, List<String> cases, Path junit, boolean watch, boolean verbose, Path config) {
+        /** With the configuration of the rules. */
+        public TestOptions(
+                List<Path> paths, Path rules, List<String> cases, Path junit, boolean watch, boolean verbose) {
+            this(paths, rules, cases, junit, watch, verbose, null);
+        }
+
         public TestOptions {
             paths = List.copyOf(paths);
             cases = List.copyOf(cases);

@@ -34,6 +34,12 @@ public final class TestCommand extends Subcommand {
             description = "Rules folder. Default: the folder of the scenarios, else rules.")
     private Path rules;
 
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Configuration whose mappings apply. Default: config/tocsin.yaml beside the rules folder.")
+    private Path config;
+
     @Option(names = "--case", paramLabel = "TEXT", description = "Run only cases whose name contains TEXT; repeatable.")
     private List<String> cases = new ArrayList<>();
 
@@ -64,12 +70,15 @@ public final class TestCommand extends Subcommand {
         if (rules != null && !Files.isDirectory(rules)) {
             throw Exit.failure("--rules " + rules + ": no such folder");
         }
+        if (config != null && !Files.isRegularFile(config)) {
+            throw Exit.failure("--config " + config + ": no such file");
+        }
         if (watch && output.json()) {
             throw Exit.failure("--watch cannot be used with -o json");
         }
         return services.scenarios()
                 .run(
-                        new ProductServices.TestOptions(wanted, rules, cases, junit, watch, verbose),
+                        new ProductServices.TestOptions(wanted, rules, cases, junit, watch, verbose, config),
                         terminal,
                         output.options(terminal));
     }

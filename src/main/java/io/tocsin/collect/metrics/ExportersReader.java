@@ -106,31 +106,38 @@ public final class ExportersReader {
             report.problem(
                     root.place(SECTION), SECTION, "is not a key; write a file exporters/NAME.yaml beside this one");
         }
-        YamlNode.Mapping all = new YamlNode.Mapping(SettingPlace.NOWHERE);
         Path folder = folder(config);
         if (!Files.isDirectory(folder)) {
-            SHIPPED.forEach(name -> add(all, name, shipped(name, report)));
-        } else {
-            try (Stream<Path> files = Files.list(folder)) {
-                for (Path file : files.sorted().toList()) {
-                    String name = file.getFileName().toString();
-                    if (name.endsWith(YAML)) {
-                        name = name.substring(0, name.length() - YAML.length());
-                        add(all, name, YamlReader.read(file, problems(name, report)));
-                    } else if (name.endsWith(".yml")) {
-                        SettingPlace place = SettingPlace.file(file.toString(), 1, 1);
-                        report.warning(place, SECTION, "this file is ignored; rename it to end with .yaml");
-                    }
-                }
-                warnOfMissingDefaults(folder, report);
-            } catch (IOException fault) {
-                report.problem(
-                        SettingPlace.file(folder.toString(), 1, 1),
-                        SECTION,
-                        "cannot be read: " + Text.clean(fault.getMessage()));
-            }
-            OlderMappings.complete(all, report);
+            addShipped(root, report);
+            return;
         }
+        YamlNode.Mapping all = new YamlNode.Mapping(SettingPlace.NOWHERE);
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.sorted().toList()) {
+                String name = file.getFileName().toString();
+                if (name.endsWith(YAML)) {
+                    name = name.substring(0, name.length() - YAML.length());
+                    add(all, name, YamlReader.read(file, problems(name, report)));
+                } else if (name.endsWith(".yml")) {
+                    SettingPlace place = SettingPlace.file(file.toString(), 1, 1);
+                    report.warning(place, SECTION, "this file is ignored; rename it to end with .yaml");
+                }
+            }
+            warnOfMissingDefaults(folder, report);
+        } catch (IOException fault) {
+            report.problem(
+                    SettingPlace.file(folder.toString(), 1, 1),
+                    SECTION,
+                    "cannot be read: " + Text.clean(fault.getMessage()));
+        }
+        OlderMappings.complete(all, report);
+        root.entries().put(SECTION, new YamlNode.Entry(SettingPlace.NOWHERE, all));
+    }
+
+    /** The same with the files of this build, whatever the site has. */
+    static void addShipped(YamlNode.Mapping root, ProblemCollector report) {
+        YamlNode.Mapping all = new YamlNode.Mapping(SettingPlace.NOWHERE);
+        SHIPPED.forEach(name -> add(all, name, shipped(name, report)));
         root.entries().put(SECTION, new YamlNode.Entry(SettingPlace.NOWHERE, all));
     }
 

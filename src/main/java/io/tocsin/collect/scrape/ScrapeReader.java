@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Reads an entry of {@code collect.scrape}. */
 public final class ScrapeReader {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private ScrapeReader() {}
 

@@ -1,6 +1,8 @@
 package io.tocsin.config.reload;
 
+import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.config.Settings;
+import io.tocsin.config.SiteConversion;
 import io.tocsin.config.share.RuleTree;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleFolderListing;
@@ -41,7 +43,8 @@ final class Guards {
     private final Path folder;
     private final Store store;
     private final String member;
-    private final GuardCheck check = new GuardCheck(new CaseThreads(MAX_ACTION_TIME));
+    private final Conversion.Loader site;
+    private final CaseThreads threads = new CaseThreads(MAX_ACTION_TIME);
 
     /** What the store has of this member; null if nothing. */
     private JsonObject stored;
@@ -54,6 +57,7 @@ final class Guards {
     Guards(Path folder, Settings settings, Store store) {
         this.folder = folder;
         this.store = store;
+        this.site = SiteConversion.of(settings);
         this.member = settings.hazelcast().enabled() ? settings.host().node() : ALONE;
         String document = store.documents(DOCUMENTS).read(member);
         stored = document == null ? null : new JsonObject(document);
@@ -63,6 +67,7 @@ final class Guards {
     private Guards(Guards other, Map<String, String> files, Path folder) {
         this.folder = folder;
         this.store = other.store;
+        this.site = other.site;
         this.member = other.member;
         this.inForce = GuardCheck.guardsAmong(files, Map.of());
     }
@@ -73,7 +78,7 @@ final class Guards {
     }
 
     /** Whether an edit of shared rules at a start keeps the guards of both versions. True if the former rules cannot be run. */
-    static boolean allow(RuleTree inForce, RuleTree edited) {
+    static boolean allow(RuleTree inForce, RuleTree edited, Conversion.Loader site) {
         Map<String, String> before = GuardCheck.guardsAmong(inForce.texts(), Map.of());
         Map<String, String> after = GuardCheck.guardsAmong(edited.texts(), before);
         if (before.isEmpty() && after.isEmpty()) {
@@ -81,7 +86,7 @@ final class Guards {
         }
         try (RuleSet former = RuleSet.of(inForce.rules());
                 RuleSet next = RuleSet.of(edited.rules())) {
-            return new GuardCheck(new CaseThreads(MAX_ACTION_TIME))
+            return new GuardCheck(new CaseThreads(MAX_ACTION_TIME), site)
                     .judge(new GuardCheck.Version(former, before), new GuardCheck.Version(next, after)).stream()
                             .allMatch(RuleProblem::warning);
         } catch (RuleProblems outdated) {
@@ -102,7 +107,8 @@ final class Guards {
         editedHash = after.hash();
         return force
                 ? List.of()
-                : check.judge(new GuardCheck.Version(before, inForce), new GuardCheck.Version(after, edited));
+                : new GuardCheck(threads, site)
+                        .judge(new GuardCheck.Version(before, inForce), new GuardCheck.Version(after, edited));
     }
 
     /**

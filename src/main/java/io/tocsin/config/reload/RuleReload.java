@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.api.RuleReloads;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.config.Settings;
+import io.tocsin.config.SiteConversion;
 import io.tocsin.config.share.DefaultRules;
 import io.tocsin.config.share.FolderOrigin;
 import io.tocsin.config.share.RuleLedgerStore;
@@ -183,7 +184,12 @@ public final class RuleReload implements AutoCloseable {
                 sharing.start(folder, alone, origin, DefaultRules.of(shippedTree(), ShippedFiles.released()));
         try {
             if (view.shared() != null) {
-                startWith(new SharedStart(view.shared(), view.self(), receivers, Guards::allow).files(sharing.state()));
+                startWith(new SharedStart(
+                                view.shared(),
+                                view.self(),
+                                receivers,
+                                (inForce, edited) -> Guards.allow(inForce, edited, SiteConversion.of(settings)))
+                        .files(sharing.state()));
             } else if (view.paused() != null) {
                 logUnusable(view.paused());
             }
@@ -326,8 +332,9 @@ public final class RuleReload implements AutoCloseable {
 
     private RuleSetCheck.Result runScenarios(
             RuleSet rules, Path folder, UnaryOperator<List<String>> files, BooleanSupplier giveWay) {
-        ReloadScenarios.Result result =
-                new ReloadScenarios(SCENARIO_LIMIT, threads, missingReceivers.get()).run(rules, folder, files, giveWay);
+        ReloadScenarios.Result result = new ReloadScenarios(
+                        SCENARIO_LIMIT, threads, missingReceivers.get(), SiteConversion.of(settings))
+                .run(rules, folder, files, giveWay);
         return new RuleSetCheck.Result(
                 result.problems(),
                 result.cases().stream()

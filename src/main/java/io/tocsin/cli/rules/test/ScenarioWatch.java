@@ -3,6 +3,7 @@ package io.tocsin.cli.rules.test;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Terminal;
+import io.tocsin.collect.metrics.ExportersReader;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.Text;
@@ -50,7 +51,8 @@ final class ScenarioWatch {
         this.tests = tests;
         this.options = options;
         this.terminal = terminal;
-        this.files = new ChangedFiles(options.paths(), tests.folder());
+        this.files = new ChangedFiles(
+                options.paths(), tests.folder(), tests.config().resolveSibling(ExportersReader.SECTION));
     }
 
     int run() throws IOException {
@@ -124,8 +126,7 @@ final class ScenarioWatch {
         close();
         try {
             rules = compiled();
-            runner = new ScenarioRunner(rules);
-            runner.warmUp();
+            runner = tests.runner(rules);
             run(options.paths(), true);
         } catch (RuleProblems problems) {
             tests.invalid(problems);
@@ -174,12 +175,14 @@ final class ScenarioWatch {
 
         private final List<Path> scenarios;
         private final Path rules;
+        private final Path mappings;
         private Map<Path, Stamp> known = Map.of();
 
         private record Stamp(FileTime modified, long size) {}
 
-        /** For scenario files among some paths and below them, and rule files below a folder. */
-        ChangedFiles(List<Path> scenarios, Path rules) {
+        /** For scenario files among some paths and below them, and rule files and mappings below their folders. */
+        ChangedFiles(List<Path> scenarios, Path rules, Path mappings) {
+            this.mappings = mappings;
             this.scenarios = scenarios;
             this.rules = rules;
         }
@@ -192,6 +195,7 @@ final class ScenarioWatch {
             }
             scan(rules, ".drl", now);
             scan(rules, ".csv", now);
+            scan(mappings, ".yaml", now);
             Set<Path> changed = new TreeSet<>();
             now.forEach((path, stamp) -> {
                 if (!stamp.equals(known.get(path))) {

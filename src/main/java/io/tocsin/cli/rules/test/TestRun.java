@@ -2,6 +2,7 @@ package io.tocsin.cli.rules.test;
 
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.output.Terminal;
+import io.tocsin.config.SiteConversion;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.RuleProblems;
@@ -62,8 +63,7 @@ public final class TestRun {
     private int once() throws IOException, InterruptedException {
         CompletableFuture<ScenarioSelection> reading = CompletableFuture.supplyAsync(this::selection);
         try (RuleSet rules = RuleSet.load(folder)) {
-            ScenarioRunner runner = new ScenarioRunner(rules);
-            runner.warmUp();
+            ScenarioRunner runner = runner(rules);
             return run(rules, runner, reading.get(), true);
         } catch (RuleProblems problems) {
             return invalid(problems);
@@ -79,6 +79,22 @@ public final class TestRun {
         } catch (IOException fault) {
             throw new UncheckedIOException("scenarios cannot be read: " + FileErrors.text(fault), fault);
         }
+    }
+
+    /** A runner that is warmed up, with the mappings of the site. */
+    ScenarioRunner runner(RuleSet rules) {
+        ScenarioRunner runner = new ScenarioRunner(rules, SiteConversion.of(config(), terminal.env()));
+        runner.warmUp();
+        return runner;
+    }
+
+    /** The configuration file, which may be missing: the given one, else that beside the rules, else that of the working directory. */
+    Path config() {
+        if (options.config() != null) {
+            return options.config();
+        }
+        Path beside = folder.resolve("../config").normalize();
+        return (Files.isDirectory(beside) ? beside : Path.of("config")).resolve("tocsin.yaml");
     }
 
     /** The folder of the rules. */

@@ -1,6 +1,8 @@
 package io.tocsin.cli.rules.update;
 
+import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.collect.metrics.ExportersReader;
+import io.tocsin.config.SiteConversion;
 import io.tocsin.evaluate.parse.RuleFolderListing;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.scenario.ScenarioFile;
@@ -21,6 +23,7 @@ import java.util.TreeSet;
  */
 public final class Installation {
     private final Map<Area, Path> folders = new EnumMap<>(Area.class);
+    private final Path config;
 
     /**
      * Finds the folders as a running Tocsin does. A folder of mappings or runbooks that does not exist is left out, as the shipped
@@ -29,13 +32,21 @@ public final class Installation {
      * @param config the configuration file; null for none
      */
     public Installation(Path rules, Path config) {
+        this.config = config;
         folders.put(Area.RULES, rules);
         Path runbooks = besideRules(Area.RUNBOOKS.prefix);
         addIfPresent(Area.RUNBOOKS, Files.isDirectory(runbooks) ? runbooks : Path.of(Area.RUNBOOKS.prefix));
         addIfPresent(Area.MAPPINGS, ExportersReader.folder(config));
     }
 
-    private Installation() {}
+    private Installation() {
+        this.config = null;
+    }
+
+    /** How its scenarios convert scraped samples. */
+    Conversion.Loader conversion() {
+        return SiteConversion.of(config, Map.of());
+    }
 
     /** The folders below one that is laid out as {@code init} writes it, whatever its configuration says. */
     static Installation below(Path home) {

@@ -134,7 +134,7 @@ public final class UpdateCheck implements AutoCloseable {
             return List.of();
         }
         try (RuleSet before = RuleSet.loadWithoutDrafts(former)) {
-            ScenarioRunner runner = new ScenarioRunner(before);
+            ScenarioRunner runner = new ScenarioRunner(before, site.conversion());
             return failed.stream()
                     .filter(one -> passes(runner, former.resolve(one.file()), one.what()))
                     .toList();

@@ -1,5 +1,6 @@
 package io.tocsin.cli.rules.update;
 
+import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
@@ -28,10 +29,12 @@ public final class UpdateTrial implements AutoCloseable {
     private static final Duration MAX_ACTION_TIME = Duration.ofSeconds(10);
 
     private final Path folder;
+    private final Conversion.Loader conversion;
     private boolean kept;
     private ExporterSettings mappings;
 
-    private UpdateTrial(Path folder) {
+    private UpdateTrial(Path folder, Conversion.Loader site) {
+        this.conversion = () -> mappings == null ? site.load() : site.load().with(mappings);
         this.folder = folder;
     }
 
@@ -41,7 +44,7 @@ public final class UpdateTrial implements AutoCloseable {
      * @throws IOException if a file cannot be read, or the temporary folder cannot be written
      */
     public static UpdateTrial of(Installation site, UpdatePlan plan) throws IOException {
-        UpdateTrial trial = new UpdateTrial(Files.createTempDirectory("tocsin-update-"));
+        UpdateTrial trial = new UpdateTrial(Files.createTempDirectory("tocsin-update-"), site.conversion());
         try {
             site.copyTo(trial.folder, List.of());
             for (UpdatePlan.Entry one : plan.changes()) {
@@ -128,11 +131,11 @@ public final class UpdateTrial implements AutoCloseable {
                         .allMatch(name -> files.texts().containsKey(name.substring(prefix.length())));
     }
 
-    private static List<RuleProblem> brokenGuards(Path former, RuleSet updated, Map<String, String> guards) {
+    private List<RuleProblem> brokenGuards(Path former, RuleSet updated, Map<String, String> guards) {
         if (guards.isEmpty()) {
             return List.of();
         }
-        GuardCheck check = new GuardCheck(new CaseThreads(MAX_ACTION_TIME));
+        GuardCheck check = new GuardCheck(new CaseThreads(MAX_ACTION_TIME), conversion);
         GuardCheck.Version after = new GuardCheck.Version(updated, guards);
         try (RuleSet before = RuleSet.loadWithoutDrafts(former)) {
             return check.judge(new GuardCheck.Version(before, guards), after).stream()
@@ -148,7 +151,7 @@ public final class UpdateTrial implements AutoCloseable {
     }
 
     private List<RuleProblem> failedCases(RuleTree files, RuleSet updated) {
-        ScenarioRunner runner = new ScenarioRunner(updated);
+        ScenarioRunner runner = new ScenarioRunner(updated, conversion);
         List<RuleProblem> failed = new ArrayList<>();
         for (String name :
                 files.texts().keySet().stream().filter(RuleTree::isScenario).toList()) {
