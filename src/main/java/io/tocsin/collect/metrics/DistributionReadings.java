@@ -35,6 +35,7 @@ final class DistributionReadings {
     private final Origin ofStatistics;
     private final String name;
     private final KeptBuckets kept;
+    private final boolean givesRate;
 
     /** The name without its unit; null if the values are no latencies. */
     private final String operation;
@@ -53,8 +54,12 @@ final class DistributionReadings {
     /** The round in which that was last reported. */
     private long idleReported;
 
-    /** @param rule that of its name without {@code _bucket}, {@code _sum} or {@code _count} */
-    DistributionReadings(Origin origin, MetricNames.Rule rule) {
+    /**
+     * @param rule that of its name without {@code _bucket}, {@code _sum} or {@code _count}
+     * @param givesRate false if its count is a gauge, as a total would otherwise add up both
+     */
+    DistributionReadings(Origin origin, MetricNames.Rule rule, boolean givesRate) {
+        this.givesRate = givesRate;
         this.kept = rule.buckets();
         this.origin = origin;
         this.name = rule.name();
@@ -70,14 +75,16 @@ final class DistributionReadings {
     /** Adds the number of operations a second; while there are none, also that the latency has ended, every few minutes. */
     void rate(CounterStep counted, long millis, long at, SampleBatch batch) {
         double operations = counted.increase();
-        add(
-                new Metric(
-                        head(at, batch, keys.length - 1),
-                        CounterRate.nameOf(name + "_count"),
-                        operations * 1000 / millis,
-                        counted),
-                keys.length - 1,
-                batch);
+        if (givesRate) {
+            add(
+                    new Metric(
+                            head(at, batch, keys.length - 1),
+                            CounterRate.nameOf(name + "_count"),
+                            operations * 1000 / millis,
+                            counted),
+                    keys.length - 1,
+                    batch);
+        }
         if (operation != null) {
             idleSince = operations > 0 ? Long.MAX_VALUE : Math.min(idleSince, at - millis);
             // it may have been refused: remote write repeats the request, a scrape is lost

@@ -78,6 +78,7 @@ final class MetricNames {
     private final List<List<Term>> termsOfComputed;
     private final Predicate<String> counters;
     private final Predicate<String> gauges;
+    private final Predicate<String> gaugeParts;
     private final Predicate<String> dropped;
     private final Predicate<String> onePerNode;
     private final Predicate<String> background;
@@ -93,6 +94,9 @@ final class MetricNames {
         this.termsOfComputed = settings.computed().stream().map(Computed::terms).toList();
         this.counters = anyOf(settings.counters());
         this.gauges = anyOf(settings.gauges());
+        this.gaugeParts = anyOf(settings.gauges().stream()
+                .filter(pattern -> pattern.endsWith("_count") || pattern.endsWith("_sum"))
+                .toList());
         this.dropped = anyOf(settings.drop());
         this.onePerNode = anyOf(settings.onePerNode());
         this.background = anyOf(settings.background());
@@ -130,6 +134,11 @@ final class MetricNames {
     MetricType typeOf(String name, MetricType declared) {
         boolean doubtful = declared == MetricType.UNKNOWN || declared == MetricType.COUNTER;
         return doubtful && gauges.test(name) ? MetricType.GAUGE : declared;
+    }
+
+    /** Whether the count or sum of a histogram is listed as a gauge. The ending must be written, so {@code shop_*} changes no histogram. */
+    boolean isGaugePart(String name) {
+        return gaugeParts.test(name);
     }
 
     /** Those of the labels {@code node} and {@code cluster} that the settings list as the exporter's own. */

@@ -179,15 +179,15 @@ public final class MetricsMapper {
         MetricNames.Rule rule = known.names().of(name);
         int part = part(name, type, clean);
         boolean whole = type == MetricType.WHOLE_HISTOGRAM;
-        boolean counter = type == MetricType.COUNTER
-                || type == MetricType.UNKNOWN && rule.counter()
-                || part == Distribution.COUNT
-                || part == Distribution.SUM;
+        boolean cumulative = part == Distribution.COUNT || part == Distribution.SUM;
+        boolean gaugePart = cumulative && known.names().isGaugePart(name);
+        boolean counter =
+                type == MetricType.COUNTER || type == MetricType.UNKNOWN && rule.counter() || cumulative && !gaugePart;
         List<GroupMember> members = computed(known, rule, clean, counter);
         if (part >= 0) {
             distribution(known, name, part, type, clean, members);
         }
-        boolean own = part < 0 && !whole && type != MetricType.HISTOGRAM && !rule.dropped();
+        boolean own = (gaugePart || part < 0 && !whole && type != MetricType.HISTOGRAM) && !rule.dropped();
         if (!own && members.isEmpty() && !(whole && !rule.dropped())) {
             return MetricSeries.IGNORED;
         }
@@ -197,7 +197,7 @@ public final class MetricsMapper {
                 own ? counter ? texts.shared(CounterRate.nameOf(name)) : rule.name() : null,
                 counter,
                 members.isEmpty() ? null : members.toArray(GroupMember[]::new),
-                whole ? new WholeHistogram(new DistributionReadings(origin, rule)) : null);
+                whole ? new WholeHistogram(new DistributionReadings(origin, rule, true)) : null);
     }
 
     /**
@@ -291,7 +291,11 @@ public final class MetricsMapper {
                         key -> new Distribution(
                                 key,
                                 known.groups(),
-                                new DistributionReadings(origin, rule),
+                                new DistributionReadings(
+                                        origin,
+                                        rule,
+                                        type == MetricType.UNKNOWN
+                                                || !known.names().isGaugePart(family + COUNT)),
                                 type != MetricType.UNKNOWN));
         add(group.member(Double.doubleToLongBits(bound) * 31 + part, part, bound), members);
     }
