@@ -24,10 +24,9 @@ metric:
   # does. The separate haproxy_exporter has the label backend in place of proxy.
   haproxy_backend_errors_percent:
     labels: {proxy: proxy, backend: backend}
-    used: haproxy_backend_weight * haproxy_backend_http_responses_total{code="5xx"}
-    free: >-
-      max(haproxy_backend_weight * haproxy_backend_http_responses_total{code!="5xx"},
-      0.5 * haproxy_backend_weight - haproxy_backend_weight * haproxy_backend_http_responses_total{code="5xx"})
+    used: haproxy_backend_http_responses_total{code="5xx"}
+    free: max(haproxy_backend_http_responses_total{code!="5xx"}, 0.5 - haproxy_backend_http_responses_total{code="5xx"})
+    active: haproxy_backend_weight
 
   # 1 for a backend in HTTP mode. One in TCP mode has no such reading.
   haproxy_backend_http:
@@ -40,11 +39,10 @@ metric:
     value: haproxy_server_status{state!="DOWN"}
 
   # 1 if the server accepts the connection of its check, but does not give the expected response. Before 2.4, that is 12, 13 or 17.
-  # Multiplying and dividing by the distance from 500 makes it 0 for that status, which tells of an error and not of a role.
+  # It is 0 for the status 500, which tells of an error and not of a role.
   haproxy_server_declines:
     labels: {proxy: proxy, server: server}
-    value: 500 * haproxy_server_check_status - haproxy_server_check_code? * haproxy_server_check_status
-    per: 500 - haproxy_server_check_code?
+    value: haproxy_server_check_status * (haproxy_server_check_code? != 500)
     except:
       - state!~"L7STS|L7RSP|L7TOUT|"
 
@@ -54,12 +52,9 @@ work:
   connections:
     labels: {proxy: proxy}
     succeeded: >-
-      haproxy_frontend_http_responses_total{code=~"[123]xx"} - haproxy_frontend_intercepted_requests_total
-      + haproxy_frontend_sessions_total - count(haproxy_frontend_http_responses_total{code="2xx"}) * haproxy_frontend_sessions_total
-    failed: >-
-      haproxy_frontend_current_sessions * haproxy_frontend_current_sessions * count(haproxy_frontend_limit_sessions)
-      - haproxy_frontend_current_sessions * haproxy_frontend_limit_sessions
-      + haproxy_frontend_current_sessions * count(haproxy_frontend_limit_sessions)
+      (haproxy_frontend_http_responses_total{code=~"[123]xx"} or haproxy_frontend_sessions_total)
+      - haproxy_frontend_intercepted_requests_total
+    failed: haproxy_frontend_current_sessions * (haproxy_frontend_current_sessions >= haproxy_frontend_limit_sessions) or 0
     except: ['proxy=""']
 
   # A status 5xx pages as haproxy_http_errors.

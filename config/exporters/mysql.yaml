@@ -25,30 +25,27 @@ metric:
   mysql_replica_sound_threads:
     labels: {master_host: master_host, channel: channel_name, connection: connection_name}
     value: >-
-      max(mysql_slave_status_slave_io_running? + mysql_slave_status_slave_sql_running?
-      + mysql_slave_status_replica_io_running? + mysql_slave_status_replica_sql_running?,
       mysql_slave_status_slave_io_running? + mysql_slave_status_replica_io_running?
-      + count(mysql_slave_status_last_sql_errno)? - mysql_slave_status_last_sql_errno?)
+      + max(mysql_slave_status_slave_sql_running? + mysql_slave_status_replica_sql_running?, (mysql_slave_status_last_sql_errno == 0) or 0)
 
   # 1 during such a pause
   mysql_replica_paused:
     labels: {master_host: master_host, channel: channel_name, connection: connection_name}
     value: >-
-      max(0, mysql_slave_status_slave_io_running? + mysql_slave_status_replica_io_running?
-      - mysql_slave_status_slave_sql_running? - mysql_slave_status_replica_sql_running? - mysql_slave_status_last_sql_errno)
+      (mysql_slave_status_slave_io_running? + mysql_slave_status_replica_io_running?
+      > mysql_slave_status_slave_sql_running? + mysql_slave_status_replica_sql_running?) * (mysql_slave_status_last_sql_errno == 0)
 
   # beyond the delay that the replica is meant to have
   mysql_replica_lag_seconds:
     labels: {master_host: master_host, channel: channel_name, connection: connection_name}
     value: mysql_slave_status_seconds_behind_master? + mysql_slave_status_seconds_behind_source? - mysql_slave_status_sql_delay?
 
-  # A MariaDB without Galera is never "ready" either. Percona XtraDB Cluster has no global wsrep_on, so the second sum is for
+  # A MariaDB without Galera is never "ready" either. Percona XtraDB Cluster has no global wsrep_on, so the fallback is for
   # a server that has neither that variable nor MariaDB's engine Aria.
   mysql_galera_not_ready:
     value: >-
-      max(mysql_global_variables_wsrep_on? - mysql_global_status_wsrep_ready,
-      1 - mysql_global_status_wsrep_ready
-      - count(mysql_global_variables_wsrep_on)? - count(mysql_global_status_aria_pagecache_blocks_unused)?)
+      (mysql_global_variables_wsrep_on or (count(mysql_global_status_aria_pagecache_blocks_unused)? == 0))
+      - mysql_global_status_wsrep_ready
 
   # Running threads that neither replication nor the present load explains, if a query takes 50 ms: 200 queries a second explain 10.
   # With --collect.info_schema.processlist, those that wait for a lock count however busy the server is.
@@ -85,30 +82,26 @@ work:
       mysql_global_status_connection_errors_total{error="max_connections"},
       mysql_global_status_handlers_total{handler="rollback"} - mysql_global_status_commands_total{command="rollback"},
       mysql_global_status_innodb_row_lock_current_waits + mysql_info_schema_processlist_threads{state=~"waiting_for_.*(lock|flush)"}
-      - mysql_slave_status_slave_sql_running * mysql_info_schema_processlist_threads{state=~"waiting_for_.*(lock|flush)"}
-      - mysql_slave_status_replica_sql_running * mysql_info_schema_processlist_threads{state=~"waiting_for_.*(lock|flush)"})
+      * (mysql_slave_status_slave_sql_running + mysql_slave_status_replica_sql_running == 0))
 
   # Since 10.10, MariaDB only counts the rows that it has tried to write. Unlike MySQL, it keeps those of temporary tables apart.
   writes:
     succeeded: >-
       max(mysql_global_status_innodb_row_ops_total{operation!="read"},
-      count(mysql_global_status_handlers_total{handler="tmp_write"}) * mysql_global_status_handlers_total{handler=~"write|update|delete"}
-      - count(mysql_global_status_handlers_total{handler="tmp_write"}) * mysql_global_status_handlers_total{handler="rollback"}
-      + count(mysql_global_status_handlers_total{handler="tmp_write"}) * mysql_global_status_commands_total{command="rollback"})
+      (count(mysql_global_status_handlers_total{handler="tmp_write"}) > 0)
+      * (mysql_global_status_handlers_total{handler=~"write|update|delete"}
+      - mysql_global_status_handlers_total{handler="rollback"} + mysql_global_status_commands_total{command="rollback"}))
     failed: >-
       max(rate(mysql_global_status_access_denied_errors) - rate(mysql_global_status_aborted_connects),
       mysql_global_status_handlers_total{handler="rollback"} - mysql_global_status_commands_total{command="rollback"},
       mysql_global_status_innodb_row_lock_current_waits + mysql_info_schema_processlist_threads{state=~"waiting_for_.*(lock|flush)"}
-      - mysql_slave_status_slave_sql_running * mysql_info_schema_processlist_threads{state=~"waiting_for_.*(lock|flush)"}
-      - mysql_slave_status_replica_sql_running * mysql_info_schema_processlist_threads{state=~"waiting_for_.*(lock|flush)"})
+      * (mysql_slave_status_slave_sql_running + mysql_slave_status_replica_sql_running == 0))
 
 # A replica whose applying thread is stopped, as for a backup, is not behind here. It has alerts of its own.
 replica:
   labels: {master_host: master_host, channel: channel_name, connection: connection_name}
   applied: mysql_slave_status_exec_master_log_pos? + mysql_slave_status_exec_source_log_pos?
   behind: >-
-    mysql_slave_status_slave_sql_running? * mysql_slave_status_read_master_log_pos?
-    - mysql_slave_status_slave_sql_running? * mysql_slave_status_exec_master_log_pos?
-    + mysql_slave_status_replica_sql_running? * mysql_slave_status_read_source_log_pos?
-    - mysql_slave_status_replica_sql_running? * mysql_slave_status_exec_source_log_pos?
+    mysql_slave_status_slave_sql_running? * (mysql_slave_status_read_master_log_pos? - mysql_slave_status_exec_master_log_pos?)
+    + mysql_slave_status_replica_sql_running? * (mysql_slave_status_read_source_log_pos? - mysql_slave_status_exec_source_log_pos?)
   delay: mysql_slave_status_sql_delay

@@ -15,7 +15,6 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.ThroughputMetric;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +26,7 @@ import java.util.Set;
 final class ComputedGroup extends SeriesGroup {
     private final Computed formula;
     private final List<Term> terms;
+    private final List<Term> outerTerms;
     private final Object device;
     private final Alternatives alternatives;
     private final Origin identity;
@@ -94,7 +94,8 @@ final class ComputedGroup extends SeriesGroup {
             ZfsPools pools) {
         super(key, registry);
         this.formula = formula;
-        this.terms = formula.terms();
+        this.outerTerms = formula.outerTerms();
+        this.terms = Term.leaves(outerTerms);
         this.hostTerms = formula.ofTargets() ? -1 << terms.size() - ExporterSettings.OF_HOST.size() : 0;
         for (int term = 0; term < terms.size(); term++) {
             counters |= terms.get(term).figure() == Term.Figure.RATE ? 1 << term : 0;
@@ -195,7 +196,7 @@ final class ComputedGroup extends SeriesGroup {
             }
             begun = found;
         }
-        if (!hasAllTerms(found)) {
+        if (!TermValues.suffice(outerTerms, found)) {
             return false;
         }
         if (at != evaluatedAt) {
@@ -209,7 +210,7 @@ final class ComputedGroup extends SeriesGroup {
         }
         onNode = isOfHost(found) && (frequent || roundsWithGap == 0);
         if (device == null || alternatives.isFirst(device, this)) {
-            Reading reading = reading(new Sums(sums), batch, at);
+            Reading reading = reading(new TermValues(sums, found), batch, at);
             if (appeared && reading instanceof Metric rate && rate.name().endsWith("_per_second")) {
                 // a window knows no interval for the first reading of a series, and would count nothing
                 reading = new Metric(
@@ -236,22 +237,13 @@ final class ComputedGroup extends SeriesGroup {
                 : CounterStep.of(member.before, member.value, counts).increaseSince(Double.NaN);
     }
 
-    private boolean hasAllTerms(int found) {
-        for (int term = 0; term < terms.size(); term++) {
-            if ((found >> term & 1) == 0 && !terms.get(term).optional()) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     @Override
     boolean suffice(GroupMember[] members, int size) {
         int found = 0;
         for (int i = 0; i < size; i++) {
             found |= members[i].role;
         }
-        return hasAllTerms(found);
+        return TermValues.suffice(outerTerms, found);
     }
 
     @Override
@@ -294,53 +286,10 @@ final class ComputedGroup extends SeriesGroup {
         return ready;
     }
 
-    /** The sums of the terms, taken in their order. */
-    private final class Sums {
-        private final double[] sums;
-        private int next;
-
-        Sums(double[] sums) {
-            this.sums = sums;
-        }
-
-        /** NaN without terms. */
-        double take(List<Term> some) {
-            double sum = some.isEmpty() ? Double.NaN : 0;
-            double product = 0;
-            for (Term term : some) {
-                double value = term.figure() == Term.Figure.NUMBER ? Double.parseDouble(term.metric()) : sums[next];
-                sum += term.factor() ? 0 : product;
-                product = term.factor() ? product * value : term.subtracted() ? -value : value;
-                next++;
-            }
-            return sum + product;
-        }
-
-        /** Whether none of the terms that are taken next is larger than a whole. */
-        boolean fit(List<Term> some, double whole) {
-            return Arrays.stream(sums, next, next + some.size()).allMatch(part -> part <= whole);
-        }
-
-        Sums from(int term) {
-            Sums rest = new Sums(sums);
-            rest.next = term;
-            return rest;
-        }
-
-        double largest(List<List<Term>> several) {
-            double largest = Double.NaN;
-            for (List<Term> some : several) {
-                double sum = take(some);
-                largest = Double.isNaN(largest) ? sum : Math.max(largest, sum);
-            }
-            return largest;
-        }
-    }
-
     /** Null if there is none, as a counter has no rate yet, the source is inactive, or a value is not a number. */
-    private Reading reading(Sums sums, SampleBatch batch, long at) {
+    private Reading reading(TermValues sums, SampleBatch batch, long at) {
         double used = sums.largest(formula.used());
-        int firstOfFree = sums.next;
+        TermValues ofFree = sums.rest();
         double free = sums.largest(formula.free());
         double total = sums.take(formula.total());
         boolean madeUp = sums.take(formula.totalIf()) <= 0;
@@ -362,7 +311,7 @@ final class ComputedGroup extends SeriesGroup {
                 && formula.name().equals(ResourceType.MEMORY.wire())
                 && !formula.free().isEmpty()
                 && !formula.total().isEmpty()) {
-            return memory(head, used, sums.from(firstOfFree), total);
+            return memory(head, used, ofFree, total);
         }
         if (formula.type() == Type.RESOURCE_USAGE && formula.name().equals(ResourceType.NETWORK.wire())) {
             highest = used > highest ? used : highest;
@@ -380,7 +329,7 @@ final class ComputedGroup extends SeriesGroup {
      *
      * @param least what is surely in use; NaN if the mapping does not say
      */
-    private Reading memory(Head head, double least, Sums ofFree, double stated) {
+    private Reading memory(Head head, double least, TermValues ofFree, double stated) {
         double free = ofFree.take(formula.free().get(0));
         boolean bounded = !formula.used().isEmpty();
         double total = bounded ? Math.max(stated, least + free) : stated;

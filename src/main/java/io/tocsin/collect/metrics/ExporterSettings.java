@@ -275,11 +275,20 @@ public record ExporterSettings(
         /** Whether it tells which targets answer. The last terms are then the series of {@link #OF_HOST}. */
         boolean ofTargets() {
             return type == Type.HEALTH_CHECK
-                    && used.stream().flatMap(List::stream).map(Term::metric).anyMatch(UP::equals);
+                    && used.stream()
+                            .map(Term::leaves)
+                            .flatMap(List::stream)
+                            .map(Term::metric)
+                            .anyMatch(UP::equals);
         }
 
-        /** All terms, in a fixed order. */
+        /** All metrics and numbers, in a fixed order. */
         public List<Term> terms() {
+            return Term.leaves(outerTerms());
+        }
+
+        /** The same with each operation as one term. */
+        List<Term> outerTerms() {
             return Stream.of(
                             used.stream().flatMap(List::stream),
                             free.stream().flatMap(List::stream),
@@ -303,6 +312,7 @@ public record ExporterSettings(
      * @param optional whether there may be no such series; the sum is 0 then
      * @param figure what is taken of the series, if it is not their sum
      * @param factor whether it multiplies the term before it, and is not added
+     * @param operation what it stands for in place of series, with its text in {@code metric}; null for a metric or number
      */
     public record Term(
             String metric,
@@ -310,7 +320,8 @@ public record ExporterSettings(
             boolean subtracted,
             boolean optional,
             Figure figure,
-            boolean factor) {
+            boolean factor,
+            Operation operation) {
         /** What a term takes of its series. */
         public enum Figure {
             /** The sum of their values. */
@@ -325,9 +336,34 @@ public record ExporterSettings(
             RATE
         }
 
+        /** A metric or number. */
+        public Term(
+                String metric,
+                List<LabelMatcher> matchers,
+                boolean subtracted,
+                boolean optional,
+                Figure figure,
+                boolean factor) {
+            this(metric, matchers, subtracted, optional, figure, factor, null);
+        }
+
         /** A sum. */
         public Term(String metric, List<LabelMatcher> matchers, boolean subtracted, boolean optional) {
             this(metric, matchers, subtracted, optional, Figure.SUM, false);
+        }
+
+        /** The metrics and numbers in some terms, as they are written; the same list if it has no operation. */
+        static List<Term> leaves(List<Term> terms) {
+            if (terms.stream().allMatch(term -> term.operation == null)) {
+                return terms;
+            }
+            return terms.stream()
+                    .flatMap(term -> term.operation == null
+                            ? Stream.of(term)
+                            : term.operation.operands().stream()
+                                    .map(Term::leaves)
+                                    .flatMap(List::stream))
+                    .toList();
         }
 
         /** Its figure with one more series, given that of the others, which is 0 if this is the first. */

@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -72,16 +71,9 @@ public final class ExportersReader {
             "windows",
             "windows-old");
 
-    private static final Pattern TERM = Pattern.compile(
-            "\\G\\s*+(?<sign>[*+-]?)\\s*+(?:(?<number>\\d{1,18}+(?:\\.\\d{1,18}+)?+)|(?:(?<figure>count|highest|rate)\\()?+"
-                    + "(?<metric>[a-zA-Z_:][\\w:.]*+)(?:\\{(?<matchers>(?:[^\"{}]|\"(?:[^\"\\\\]|\\\\.)*+\")*+)})?"
-                    + "(?<closed>\\)?)(?<optional>\\??))\\s*");
     private static final Pattern MATCHER = Pattern.compile("[^\",]*+(?:\"(?:[^\"\\\\]|\\\\.)*+\")?[^\",]*+");
-    private static final Pattern LARGEST = Pattern.compile("\\s*max\\((.*)\\)\\s*", Pattern.DOTALL);
     private static final Pattern BUCKET = Pattern.compile(
             "([a-zA-Z_:][\\w:.]*)_bucket\\{\\s*le\\s*=\\s*(\"?)(-?\\d{1,30}(?:\\.\\d+)?(?:[eE][+-]?\\d\\d?)?)\\2\\s*}");
-    private static final String ALLOWED =
-            "allowed: names of metrics, numbers, count(a), highest(a) and rate(a), joined by +, - and *, such as a_bytes{kind=\"x\"} + b_bytes?, or max(a_bytes, b_bytes)";
 
     private ExportersReader() {}
 
@@ -299,60 +291,25 @@ public final class ExportersReader {
         return null;
     }
 
-    private static List<Term> sum(ConfigSection entry, String key) {
-        List<List<Term>> sums = sums(entry, key);
-        if (sums.size() > 1) {
-            entry.problem(key, "is a max(…); allowed only in used, free and value");
-        }
-        return sums.isEmpty() ? List.of() : sums.get(0);
-    }
-
     /** Empty if the key is not set, or after reporting what is wrong. */
-    static List<List<Term>> sums(ConfigSection entry, String key) {
+    private static List<Term> sum(ConfigSection entry, String key) {
         String text = entry.text(key);
-        if (text == null) {
+        try {
+            return text == null ? List.of() : ExpressionParser.parse(text, written -> matchers(entry, key, written));
+        } catch (IllegalArgumentException invalid) {
+            entry.problem(key, invalid.getMessage());
             return List.of();
         }
-        Matcher largest = LARGEST.matcher(text);
-        boolean several = largest.matches();
-        String rest = several ? largest.group(1) : text;
-        List<List<Term>> sums = new ArrayList<>(List.of(new ArrayList<>()));
-        Matcher term = TERM.matcher(rest);
-        int end = 0;
-        // a max(…) needs a sum after each comma
-        while (end < rest.length() || sums.get(sums.size() - 1).isEmpty()) {
-            List<Term> sum = sums.get(sums.size() - 1);
-            if (!term.find(end)
-                    || term.start() != end
-                    || term.group("sign").isEmpty() != sum.isEmpty()
-                    || (term.group("figure") != null) != ")".equals(term.group("closed"))) {
-                entry.problem(key, "found " + Text.quoted(rest.substring(end).strip(), 40) + "; " + ALLOWED);
-                return List.of();
-            }
-            sum.add(term(entry, key, term));
-            end = term.end();
-            if (several && end < rest.length() && rest.charAt(end) == ',') {
-                sums.add(new ArrayList<>());
-                end++;
-            }
-        }
-        return sums;
     }
 
-    private static Term term(ConfigSection entry, String key, Matcher term) {
-        boolean subtracted = term.group("sign").equals("-");
-        boolean factor = term.group("sign").equals("*");
-        if (term.group("number") != null) {
-            return new Term(term.group("number"), List.of(), subtracted, true, Term.Figure.NUMBER, factor);
+    /** The same as several sums, of which the largest counts. */
+    static List<List<Term>> sums(ConfigSection entry, String key) {
+        List<Term> sum = sum(entry, key);
+        Operation only = sum.size() == 1 ? sum.get(0).operation() : null;
+        if (only != null && only.operator() == Operation.Operator.MAX) {
+            return only.operands();
         }
-        return new Term(
-                term.group("metric"),
-                matchers(entry, key, Objects.toString(term.group("matchers"), "")),
-                subtracted,
-                !term.group("optional").isEmpty(),
-                Term.Figure.valueOf(
-                        Objects.toString(term.group("figure"), "sum").toUpperCase(Locale.ROOT)),
-                factor);
+        return sum.isEmpty() ? List.of() : List.of(sum);
     }
 
     /** Matchers as in PromQL, separated by commas. */

@@ -67,6 +67,7 @@ final class WorkReader {
      */
     private static List<List<Term>> zeroIfMissing(List<List<Term>> figure, List<List<Term>> other) {
         Stream<Term> presence = other.stream()
+                .map(Term::leaves)
                 .flatMap(List::stream)
                 .filter(term -> term.figure() != Term.Figure.NUMBER)
                 .map(term -> new Term(term.metric(), term.matchers(), false, true, Term.Figure.COUNT, true))
@@ -80,7 +81,23 @@ final class WorkReader {
     }
 
     private static Term optional(Term term) {
-        return new Term(term.metric(), term.matchers(), term.subtracted(), true, term.figure(), term.factor());
+        return new Term(
+                term.metric(),
+                term.matchers(),
+                term.subtracted(),
+                true,
+                term.figure(),
+                term.factor(),
+                term.operation() == null ? null : optional(term.operation()));
+    }
+
+    /** What stands before an {@code or} can still be missing, as the fallback would never be taken otherwise. */
+    private static Operation optional(Operation operation) {
+        List<List<Term>> operands = new ArrayList<>(operation.operands());
+        int first = operation.operator() == Operation.Operator.OR ? operands.size() - 1 : 0;
+        operands.subList(first, operands.size())
+                .replaceAll(sum -> sum.stream().map(WorkReader::optional).toList());
+        return new Operation(operation.operator(), operands);
     }
 
     private List<Computed> replica() {

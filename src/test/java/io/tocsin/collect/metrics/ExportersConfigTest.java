@@ -115,12 +115,20 @@ class ExportersConfigTest {
             resource_usage: {disk: {used: a, free: b, datasets: c=d}} | has datasets and needs labels and one_per
             metric: {a: {value: '* b'}}               | found "* b"; allowed: names of metrics
             metric: {a: {used: a, total: b, per: c}}  | has per and needs value
-            metric: {a: {value: 'max()'}}             | found ""; allowed: names of metrics
+            metric: {a: {value: 'max()'}}             | found ")"; allowed: names of metrics
             metric: {a: {value: 'count(b'}}           | found "count(b"; allowed: names of metrics
-            metric: {a: {value: 'b) + 1'}}            | found "b) + 1"; allowed: names of metrics
+            metric: {a: {value: 'b) + 1'}}            | found ") + 1"; allowed: names of metrics
             metric: {a: {value: '2 b'}}               | found "b"; allowed: names of metrics
             metric: {a: {value: '1 + 2'}}             | exporters.shop.metric.a: has only numbers
-            metric: {a: {value: 'max(b,)'}}           | found ""; allowed: names of metrics
+            metric: {a: {value: 'max(b,)'}}           | found ")"; allowed: names of metrics
+            metric: {a: {value: '2 * (b + c'}}        | found "(b + c"; its closing parenthesis is missing
+            metric: {a: {value: '(b, c)'}}            | found ", c)"; allowed: names of metrics
+            metric: {a: {value: '1 < b < 3'}}         | found "< 3"; allowed: names of metrics
+            metric: {a: {value: 'b = 1'}}             | found "= 1"; allowed: names of metrics
+            metric: {a: {value: 'b orders'}}          | found "orders"; allowed: names of metrics
+            metric: {a: {value: 'min(b, c)'}}         | found "min(b, c)"; allowed: names of metrics
+            metric: {a: {value: 'b? or c'}}           | what stands before or is never missing
+            metric: {a: {value: '(((((((((((((((((b'}} | 16 levels of parentheses at most
             metric: {a: {value: 'b{c=~"("}'}}         | is not a regular expression
             health_check: {a: {labels: {b: c}}}       | exporters.shop.health_check.a: needs value
             work: {a: {succeeded: b}}                 | exporters.shop.work.a: needs succeeded and failed
