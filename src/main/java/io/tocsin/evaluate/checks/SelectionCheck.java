@@ -107,6 +107,16 @@ public final class SelectionCheck {
 
     private void checkName(FactPattern pattern, RightSide.Argument name) {
         Matcher selector = SELECTOR.matcher(name.literal());
+        if ((selector.matches() ? selector.group(1) : name.literal()).equals("up")) {
+            warn(
+                    name.at(),
+                    "a target's up becomes a health check and no metric, so this pattern never sees it",
+                    WindowPattern.is(pattern)
+                            ? "write " + pattern.name()
+                                    + "(metric == \"health_check\", where == \"job=JOB\", …), in which a scrape that passes is 1"
+                            : "for up == 0, write HealthCheck(labels[\"job\"] == \"JOB\", result != CheckResult.PASS)");
+            return;
+        }
         if (!selector.matches()) {
             return;
         }

@@ -159,8 +159,8 @@ public final class LimitDrl {
         if (marked || row.clear() == row.limit()) {
             return raises;
         }
-        String inHysteresis = beyond + number(row.clear()) + ", " + field.name()
-                + (row.direction() == LimitDirection.MAX ? " <= " : " >= ") + limit + series;
+        String inHysteresis = field.pattern() + " " + row.direction().strict().operator + " " + number(row.clear())
+                + ", " + field.name() + " " + row.direction().opposite().operator + " " + limit + series;
         String alert = OPEN_ALERT.formatted(row.alertType(), row.severity().name());
         return raises + "\n" + rule(row, inHysteresis + alert, field, true, false);
     }

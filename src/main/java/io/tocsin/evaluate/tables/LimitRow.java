@@ -29,7 +29,7 @@ import java.util.Set;
  * @param window what it limits of a period; null for the newest reading
  * @param direction which values are bad
  * @param unit how its numbers are shown
- * @param limit the limit in the unit of the metric, which is not beyond it; or the bad value itself; 0 with {@code absent}
+ * @param limit the limit in the unit of the metric, or the value of a state; 0 with {@code absent}
  * @param clear the value at which an open alert ends; the limit itself where the column is empty
  * @param hold how long the metric must stay beyond the limit before the alert fires
  * @param severity the severity of the alert
@@ -101,11 +101,11 @@ public record LimitRow(
     List<Object> group() {
         // each bad state and each expected series is a matter of its own
         Object which = switch (direction) {
-            case MAX, MIN -> "";
+            case MAX, MIN, AT_LEAST, AT_MOST, NOT_EQUALS -> "";
             case EQUALS -> limit + 0.0;
             case ABSENT -> labels.matchers();
         };
-        return List.of(figureName(), direction, alertType(), severity, which);
+        return List.of(figureName(), direction.strict(), alertType(), severity, which);
     }
 
     /** The same with its name as a rule, which is unique within its table. */
@@ -114,7 +114,8 @@ public record LimitRow(
                 + (node.text().equals("*") ? "any node" : node.text())
                 + (labels.text().isEmpty() ? "" : " with " + labels.text().replaceAll("[\"\\\\]", ""));
         String bad = switch (direction) {
-            case MAX, MIN -> "is too " + direction.ending;
+            case NOT_EQUALS -> "is not " + LimitDrl.number(limit);
+            case MAX, MIN, AT_LEAST, AT_MOST -> "is too " + direction.ending;
             case EQUALS -> "equals " + LimitDrl.number(limit);
             case ABSENT -> "is absent";
         };
@@ -139,7 +140,7 @@ public record LimitRow(
                 new WindowSpec(false, metric, labels.text(), "", window.over()),
                 window.leastCoverage(direction),
                 Set.of(window.figure().field),
-                direction == LimitDirection.MIN);
+                direction.strict() == LimitDirection.MIN);
     }
 
     /** Whether it judges this one of the windows of a series. */
@@ -166,7 +167,7 @@ public record LimitRow(
 
     /** Whether a value is within the limit, but not yet clear. */
     boolean inHysteresis(double value) {
-        return !crossed(value) && direction.isBad(value, clear);
+        return !crossed(value) && direction.strict().isBad(value, clear);
     }
 
     /** @param still whether the value is within the limit, but not yet clear */
@@ -176,7 +177,7 @@ public record LimitRow(
 
     /** Whether its alert has a value. The code of a state means nothing to people once a message says it in words. */
     boolean showsValue() {
-        return !change && (direction != LimitDirection.EQUALS || message == null);
+        return !change && (!direction.isOfState() || message == null);
     }
 
     /** The side of the limit that its alert shows; null if it shows none. The limit of a change only says how long it stays open. */
@@ -186,7 +187,7 @@ public record LimitRow(
 
     /** Whether it is a change whose metric says when it happened, as the boot time does. */
     boolean changesAtTimestamp() {
-        return change && timestamp == TimestampFigure.AGE && direction == LimitDirection.MIN;
+        return change && timestamp == TimestampFigure.AGE && direction.strict() == LimitDirection.MIN;
     }
 
     /** The call by which its rule in DRL says what the column work does; empty if it says nothing. */
@@ -205,15 +206,23 @@ public record LimitRow(
         return switch (window.figure()) {
             case MEAN -> Double.valueOf(clear);
             // the readings of a counter are rates
-            case INCREASE, RATE -> direction == LimitDirection.MAX && clear >= 0 ? Double.valueOf(0) : null;
+            case INCREASE, RATE ->
+                direction.strict() == LimitDirection.MAX && !notClear().isBad(0, clear) ? Double.valueOf(0) : null;
             default -> null;
         };
+    }
+
+    /** Which values keep its alert open, compared with {@link #clear}. */
+    private LimitDirection notClear() {
+        return clear == limit ? direction : direction.strict();
     }
 
     private boolean drains(Window fact) {
         Double good = goodReading();
         return good != null
-                && (window.figure() == WindowFigure.MEAN ? !direction.isBad(fact.value(), good) : fact.value() == good);
+                && (window.figure() == WindowFigure.MEAN
+                        ? !notClear().isBad(fact.value(), good)
+                        : fact.value() == good);
     }
 
     /** The call by which its rule in DRL says that; empty if it has none. */
@@ -224,7 +233,7 @@ public record LimitRow(
                 : "\n        .draining($r.value() "
                         + (window.figure() != WindowFigure.MEAN
                                 ? "== "
-                                : direction == LimitDirection.MAX ? "<= " : ">= ")
+                                : notClear().opposite().operator + " ")
                         + LimitDrl.number(good) + ")";
     }
 

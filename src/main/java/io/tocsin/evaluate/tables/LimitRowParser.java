@@ -39,6 +39,7 @@ final class LimitRowParser {
     private static final int LONGEST_CELL = 200;
 
     private static final Pattern METRIC_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_.:/-]*");
+    private static final Pattern COMPARISON = Pattern.compile("(?i)\\W++|(?:at|not|un)[ _-]?(?:least|most|equals?)");
     private static final Pattern ALERT_TYPE = Pattern.compile("[A-Za-z][A-Za-z0-9_]*");
     private static final Pattern FORBIDDEN_IN_NODE = Pattern.compile("[^\\p{L}\\p{N}_.:/@+~= *?-]");
     private static final Pattern FORBIDDEN_IN_RUNBOOK = Pattern.compile("[\"\\\\]");
@@ -77,7 +78,7 @@ final class LimitRowParser {
         NodePattern node = new NodePattern(node());
         LimitLabels labels = labels();
         LimitWindow window = window(metric);
-        LimitDirection direction = oneOf(DIRECTION, cell(DIRECTION), LimitDirection.values());
+        LimitDirection direction = direction();
         LimitUnit unit = unit(metric, timestamp, window);
         boolean absence = direction == LimitDirection.ABSENT;
         double limit = absence ? 0 : number(LIMIT, unit);
@@ -119,6 +120,21 @@ final class LimitRowParser {
                         work,
                         text())
                 .named();
+    }
+
+    /** Null if it is wrong. A sign gets no guess, as the nearest one may mean the opposite. */
+    private LimitDirection direction() {
+        String found = cell(DIRECTION);
+        if (COMPARISON.matcher(found).matches()
+                && Arrays.stream(LimitDirection.values())
+                        .noneMatch(one -> one.wire().equals(found))) {
+            report(
+                    DIRECTION,
+                    "unknown direction " + Text.quoted(found, 60),
+                    "say which values are bad: max for >, min for <, equals, >=, <= or !=");
+            return null;
+        }
+        return oneOf(DIRECTION, found, LimitDirection.values());
     }
 
     /** A row with plain numbers and no message of its own shows plain numbers, as the name of its metric stands beside them. */
@@ -216,15 +232,18 @@ final class LimitRowParser {
 
     private double clear(LimitDirection direction, double limit, LimitUnit unit) {
         double clear = cell(CLEAR).isEmpty() ? limit : number(CLEAR, unit);
-        if (direction == LimitDirection.EQUALS && !cell(CLEAR).isEmpty()) {
-            report(CLEAR, "clear " + cell(CLEAR) + " with equals", "leave it empty: any other value ends the alert");
+        if (direction != null && direction.isOfState() && !cell(CLEAR).isEmpty()) {
+            report(
+                    CLEAR,
+                    "clear " + cell(CLEAR) + " with " + direction.wire(),
+                    "leave it empty: " + (direction == LimitDirection.EQUALS ? "any other value" : "the limit itself")
+                            + " ends the alert");
         } else if (direction != null && direction.isBad(clear, limit) && clear != limit) {
             report(
                     CLEAR,
                     "clear " + cell(CLEAR) + " is on the bad side of the limit " + cell(LIMIT),
-                    direction == LimitDirection.MAX
-                            ? "with max it is at or below the limit"
-                            : "with min it is at or above it");
+                    "with " + direction.wire() + " it is at or "
+                            + (direction.strict() == LimitDirection.MAX ? "below the limit" : "above it"));
         }
         return clear;
     }

@@ -171,7 +171,7 @@ public final class LimitTable {
                             row.alertType(),
                             row.figureName(),
                             row.window(),
-                            row.direction(),
+                            row.direction().strict(),
                             row.node(),
                             row.labels().matchers()),
                     key -> new ArrayList<>());
@@ -182,6 +182,16 @@ public final class LimitTable {
 
     /** A metric that is nearly called like a figure of the appliance is probably meant to be that one. */
     private void checkMetric(LimitRow row, TableLine line) {
+        if (row.metric().equals("up")) {
+            String cells = row.direction() == LimitDirection.ABSENT
+                    ? ""
+                    : ", the window \"failures over 1m\", max and the limit 0";
+            report(line.problem(
+                            columns.of("metric"),
+                            "a target's up becomes a health check and no metric, so this row never sees it",
+                            "write the metric health_check with the labels job=JOB" + cells)
+                    .asWarning());
+        }
         TreeSet<String> typed = LimitDrl.typedMetrics();
         if (metrics.add(row.metric())
                 && !typed.contains(row.metric())

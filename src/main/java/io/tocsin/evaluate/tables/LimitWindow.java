@@ -17,8 +17,8 @@ public record LimitWindow(WindowFigure figure, String over) {
     double leastCoverage(LimitDirection direction) {
         boolean provenByAPart = switch (figure) {
             case MEAN, FAILURE_SHARE -> false;
-            case MINIMUM -> direction == LimitDirection.MIN;
-            case MAXIMUM, SUM, COUNT, INCREASE, RATE, CHANGES, FAILURES -> direction == LimitDirection.MAX;
+            case MINIMUM -> direction.strict() == LimitDirection.MIN;
+            case MAXIMUM, SUM, COUNT, INCREASE, RATE, CHANGES, FAILURES -> direction.strict() == LimitDirection.MAX;
         };
         return provenByAPart ? 0 : COVERED;
     }

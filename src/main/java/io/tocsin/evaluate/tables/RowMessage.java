@@ -116,18 +116,18 @@ record RowMessage(List<Part> parts) {
             return new RowMessage(List.of(
                     Part.of(row.metric() + labels + " does not arrive from "), new Part(Shows.LABEL, "node", null)));
         }
-        boolean state = row.direction() == LimitDirection.EQUALS;
+        boolean state = row.direction().isOfState();
         String figure = row.figureName()
                 + (row.window() == null ? "" : " over " + row.window().over());
         String verb = state ? " is " : still ? " still at " : " at ";
         Part value = new Part(Shows.VALUE, null, row.unit());
         Part series = new Part(Shows.SERIES, null, null);
-        String limit = state ? "" : ", limit " + row.unit().text(still ? row.clear() : row.limit());
+        String limit = (state ? ", not " : ", limit ") + row.unit().text(still ? row.clear() : row.limit());
         if (row.timestamp() == TimestampFigure.AGE) {
             return new RowMessage(List.of(Part.of(row.metric() + " was "), value, Part.of(" ago" + limit), series));
         }
         return new RowMessage(
-                state
+                row.direction() == LimitDirection.EQUALS
                         ? List.of(Part.of(figure + verb), value, series)
                         : List.of(Part.of(figure + verb), value, Part.of(limit), series));
     }

@@ -52,6 +52,8 @@ class RuleWarningsTest {
             $m : Total(metric == "a", where == "code!=[45]00")       | write code!~[45]00
             $m : Total(metric == "a{code=500}[5m]")                  | write metric == "a", where == "code=500", over == "5m"
             $m : Metric(name in ("b", "a{code=~'5..'}"))             | write "a", label(this, "code") matches "5.."
+            $m : Metric(name == "up", value == 0)                    | write HealthCheck(labels["job"] == "JOB"
+            $m : Total(metric == "up{job=shop}", sum < 2)            | write Total(metric == "health_check", where == "job=JOB"
             $m : Metric(name == "a[5m]")                             | write Window(metric == "a", over == "5m", …)
             $m : Metric(fresh && (value > "5"))                      | write the number without quotes
             $m : Total(metric == "a", series > 0, $s : count / series) | write $s : ratio(count, series)

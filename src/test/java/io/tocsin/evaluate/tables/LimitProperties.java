@@ -98,7 +98,7 @@ class LimitProperties {
                     ",",
                     pick(random, METRICS),
                     pick(random, PATTERNS),
-                    max ? "max" : "min",
+                    pick(random, max ? List.of("max", ">=", "!=") : List.of("min", "<=")),
                     "" + limit,
                     random.nextBoolean() ? "" : "" + clear,
                     pick(random, List.of("", "30s", "1h30m")),
@@ -156,7 +156,7 @@ class LimitProperties {
         session.put(reading);
         session.fire();
         Set<String> found = new TreeSet<>();
-        for (String suffix : List.of("_high", "_low")) {
+        for (String suffix : List.of("_high", "_low", "_not_equals")) {
             String type = reading.metric().replaceAll("[^A-Za-z0-9]", "_") + suffix;
             session.view().findings(new AlertKey("default", type, reading.subject())).stream()
                     .map(standing -> standing.finding())

@@ -3,6 +3,8 @@ package io.tocsin.cli.rules.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.tocsin.evaluate.RuleReview;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.scenario.ScenarioFault;
 import io.tocsin.scenario.ScenarioReader;
 import java.io.IOException;
@@ -90,6 +92,44 @@ class ScrapedSamplesTest {
     }
 
     @Test
+    void rowOnUpIsWarnedOfAndTheAdvisedFormsFire() throws Exception {
+        assertThat(RuleReview.of(site.resolve("rules"), false).problems())
+                .singleElement()
+                .matches(RuleProblem::warning)
+                .asString()
+                .contains(
+                        "own.csv:2",
+                        "health_check with the labels job=JOB, the window \"failures over 1m\", max and the limit 0");
+        write("rules/site/own.csv", """
+                metric,node,direction,limit,clear,hold,severity,runbook,window,labels,alert
+                health_check,*,max,0,,,warning,none: a test,failures over 1m,job=shop,row
+                """);
+        write("rules/site/own.drl", """
+                import io.tocsin.model.*;
+                rule "down"
+                when $c : HealthCheck(labels["job"] == "shop", result != CheckResult.PASS)
+                then insertLogical(Finding.of("down", $c).warning("down"));
+                end
+                rule "few"
+                when $t : Total(metric == "health_check", where == "job=shop", sum < 2)
+                then insertLogical(Finding.of("few", $t).warning("few"));
+                end
+                """);
+        exitsWith(0, OWN, """
+                cases:
+                - name: one of two targets on a node is down for a while
+                  scraped:
+                    up{instance=n1:81, job=shop}: 1 0x3 1x2
+                    up{instance=n1:82, job=shop}: 1x7
+                  timeline:
+                  - {at: 0s, expect: {alerts: []}}
+                  - {at: 1m, expect: {alerts: [{alert_type: row}, {alert_type: down}, {alert_type: few}]}}
+                  - {at: 4m, expect: {alerts: []}}
+                  - {at: 7m, expect: {alerts: [{state: resolved}, {state: resolved}, {state: resolved}]}}
+                """);
+    }
+
+    @Test
     void ownScenarioUsesTheSitesMappingsAndNeedsNoSecrets() throws Exception {
         write("config/tocsin.yaml", """
                 receivers: {slack: {type: slack, url_file: missing}}
@@ -102,6 +142,23 @@ class ScrapedSamplesTest {
                   scraped: {"lost_total{instance=10.0.0.5:9500}": 0 60}
                   timeline: [{at: 1m, expect: {alerts: [{alert_type: work_failed_high, node: web1, value: 1}]}}]
                 """);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "wait_seconds_count, wait_seconds_count_high",
+        "w*_count, wait_seconds_count_high",
+        "wait_*, wait_seconds_count_per_second_high"
+    })
+    void countThatIsListedAsAGaugeIsOneAndItsHistogramKeepsItsLatency(String listed, String alert) throws Exception {
+        write(MAPPING, "gauges: [" + listed + "]");
+        exitsWith(0, OWN, """
+                cases:
+                - name: a count
+                  types: {wait_seconds: histogram}
+                  scraped: {"wait_seconds_count{node=n1}": 500 620, "wait_seconds_sum{node=n1}": 0 60}
+                  timeline: [{at: 1m, expect: {alerts: [{alert_type: %s}, {alert_type: latency_avg_high, value: 500}]}}]
+                """.formatted(alert));
     }
 
     @Test
