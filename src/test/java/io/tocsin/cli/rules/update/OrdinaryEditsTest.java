@@ -105,6 +105,19 @@ class OrdinaryEditsTest {
     }
 
     @Test
+    void fileIsKeptIfTheSiteHasDeletedARuleThatIsNowPartOfAnother() throws Exception {
+        ReleasedFolder site = ReleasedFolder.of("cb3304dc", home);
+        site.edit(
+                "rules/linux/links.drl",
+                text -> text.replaceFirst("(?s)rule \"a network card still has no link\".*?\nend\n", ""));
+
+        assertThat(site.plan().kept().stream().map(one -> one.name() + ": " + one.merge()))
+                .singleElement()
+                .asString()
+                .contains("rules/linux/links.drl", "you have deleted the rule \"a network card still has no link\"");
+    }
+
+    @Test
     @Slow
     void commandUpdatesTheFolderOfVersion030() throws Exception {
         update("3c06af78", "etcd_writes_refused");

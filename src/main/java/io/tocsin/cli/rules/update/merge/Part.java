@@ -35,6 +35,16 @@ record Part(String key, String title, String family, Gap above, String code, Lis
         return new Part(other, title, family, above, code, words, traits);
     }
 
+    /** Whether both are rows of one alert, or rules that quote the same name, such as that of an alert, a metric or a runbook. */
+    boolean isRelatedTo(Part other) {
+        if (family != null) {
+            return family.equals(other.family);
+        }
+        return words.stream()
+                .filter(word -> word.matches("\"[\\p{L}_][^\\s\"]++\""))
+                .anyMatch(other.words::contains);
+    }
+
     /** From 0 for no common trait to 1 for the same traits. */
     double likeness(Part other) {
         long common = traits.stream().filter(other.traits::contains).count();

@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The three-way merge of a file, part by part.
  *
  * <pre>
  * the site has   we have              the result has
- * deleted it     done anything        nothing
+ * deleted it     folded it elsewhere  a conflict
+ * deleted it     done anything else   nothing
  * left it        removed it           only the site's comments on it
  * changed it     removed it           a conflict
  * changed it     changed or left it   what the syntax merges
@@ -72,6 +74,11 @@ final class PartMerge {
     }
 
     String text() throws Conflict {
+        for (String key : base.keySet()) {
+            if (!site.containsKey(key) && !ours.containsKey(key)) {
+                requireNotFolded(base.get(key));
+            }
+        }
         Set<String> formerComments = new HashSet<>();
         base.values().forEach(part -> formerComments.addAll(part.above().wording()));
         List<Part> result = new ArrayList<>();
@@ -110,6 +117,20 @@ final class PartMerge {
         return shipped == null
                 ? edited
                 : edited.with(Gap.merged(Gap.NONE, edited.above(), shipped.above()), edited.code());
+    }
+
+    /** What a part did that both have deleted may return with our change of a related one, as when a rule has become a {@code staysWhile}. */
+    private void requireNotFolded(Part deleted) throws Conflict {
+        for (String key : ours.keySet()) {
+            Part shipped = ours.get(key);
+            boolean staysAway = base.containsKey(key) && !site.containsKey(key);
+            boolean isNews = Stream.of(base.get(key), site.get(key))
+                    .noneMatch(known -> known != null && known.words().equals(shipped.words()));
+            if (isNews && !staysAway && shipped.isRelatedTo(deleted)) {
+                throw new Conflict(
+                        "you have deleted " + deleted.title() + ", which we may have folded into " + shipped.title());
+            }
+        }
     }
 
     /** A further row of ours would bring back an alert whose rows the site has all deleted. */

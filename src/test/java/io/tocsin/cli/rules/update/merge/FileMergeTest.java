@@ -115,6 +115,33 @@ class FileMergeTest {
     }
 
     @Test
+    void deletedRuleThatWeFoldIntoAnotherConflicts() throws Conflict {
+        String opens = """
+                rule "a link is lost"
+                when $m : Metric(name == "carrier", value == 0) Window(maximum == 1)
+                then insertLogical(Finding.of("link_down", $m).warning("no link"));
+                end
+                """;
+        String keeps = """
+                rule "still no link"
+                when $m : Metric(name == "carrier", value == 0) Alert(alertType == "link_down")
+                then insertLogical(Finding.of("link_down", $m).warning("no link"));
+                end
+                """;
+        String folded = opens.replace("));", ").staysWhile(Metric(value == 0)));");
+        String base = RULES + opens + keeps;
+        FileMerge file = new FileMerge("links.drl");
+        assertThatExceptionOfType(Conflict.class)
+                .isThrownBy(() -> file.merged(base, RULES + opens, RULES + folded, Set.of()))
+                .withMessageContainingAll("you have deleted the rule \"still no link\"", "a link is lost");
+
+        String unrelated = RULES.replace("90", "80") + opens;
+        assertThat(file.merged(base, RULES + opens, unrelated, Set.of())).isEqualTo(unrelated);
+        assertThat(file.merged(base, RULES, RULES + folded, Set.of())).isEqualTo(RULES);
+        assertThat(file.merged(base, RULES + folded, RULES + folded, Set.of())).isEqualTo(RULES + folded);
+    }
+
+    @Test
     void ruleThatTheSiteHasRenamedGetsOurChange() throws Conflict {
         String site = RULES.replace("queue is long\"", "queue is above 95\"").replace("> 90", "> 95");
         assertThat(rules(site, RULES.replace("15s", "1m"))).isEqualTo(site.replace("15s", "1m"));
