@@ -25,6 +25,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /** Explains why an alert exists, which readings are behind it, why a rule has or had no finding, and who would hear of an alert. */
 final class WhyRoutes {
@@ -108,7 +109,29 @@ final class WhyRoutes {
         String at = parameters.text("at");
         Responses.send(
                 ctx,
-                at == null ? queries.ask(Query.whyNot(rule, node, cluster)) : replays.whyNot(rule, node, cluster, at));
+                at == null
+                        ? queries.ask(Query.whyNot(rule, node, cluster)).compose(this::addNotesOnTotals)
+                        : replays.whyNot(rule, node, cluster, at));
+    }
+
+    /** One cluster has answered, so only a search of all can tell that a total has series elsewhere. The answer stands without it. */
+    private Future<JsonObject> addNotesOnTotals(JsonObject answer) {
+        if (!Boolean.TRUE.equals(answer.getBoolean("has_totals"))) {
+            return Future.succeededFuture(answer);
+        }
+        return queries.ask(Query.ruleInputs())
+                .map(found -> {
+                    List<String> notes = found
+                            .getJsonObject("by_rule")
+                            .getJsonObject(answer.getJsonObject("rule").getString("name"), JsonObject.of())
+                            .getJsonArray("inputs", JsonArray.of())
+                            .stream()
+                            .map(input -> ((JsonObject) input).getString("note"))
+                            .filter(Objects::nonNull)
+                            .toList();
+                    return notes.isEmpty() ? answer : answer.put("notes", new JsonArray(notes));
+                })
+                .otherwise(answer);
     }
 
     private void readings(RoutingContext ctx) {

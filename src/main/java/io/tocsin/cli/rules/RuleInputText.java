@@ -57,6 +57,19 @@ final class RuleInputText {
         unknown("No answer, or one of an earlier version, from ", search.path("unanswered_members"));
         unknown("These clusters could not be searched: ", search.path("unsearched_clusters"));
         printLacking();
+        printNotes();
+    }
+
+    private void printNotes() {
+        for (JsonNode rule : rules) {
+            for (JsonNode input : rule.path("inputs")) {
+                if (input.hasNonNull("note")
+                        && !isShipped(rule)
+                        && rule.path("enabled").asBoolean(true)) {
+                    reply.styled(reply.ansi().amber(place(rule) + ": " + Json.text(input, "note")));
+                }
+            }
+        }
     }
 
     private String state(JsonNode rule) {

@@ -160,9 +160,9 @@ public final class WhyNotCommand extends RemoteCommand {
                 String member = Json.text(recording, "member");
                 lines.add(ansi.bold("at " + Json.text(recording, "time"))
                         + ansi.faint("  from the recording" + (member.isEmpty() ? "" : " of " + member)));
-                answer.path("notes")
-                        .forEach(note -> lines.add("  " + ansi.amber("note") + "  " + Text.clean(note.asText())));
             }
+            answer.path("notes")
+                    .forEach(note -> lines.add("  " + ansi.amber("note") + "  " + Text.clean(note.asText())));
             String verdict = holds
                     ? ansi.amber(past ? "✔ held" : "✔ holds")
                     : ansi.cyan(past ? "✗ did not hold" : "✗ does not hold");

@@ -13,9 +13,27 @@ import java.util.List;
  * @param trend whether the rule needs their trend
  * @param negated whether the rule asks that there is no such fact
  * @param pattern the position of its pattern in the rule, shared by its alternatives; -1 if the rule can match without it
+ * @param summed whether a total adds them up that does not ask to keep their clusters apart
  */
 public record RuleInput(
-        String text, Class<?> type, List<InputSelector> selectors, boolean trend, boolean negated, int pattern) {
+        String text,
+        Class<?> type,
+        List<InputSelector> selectors,
+        boolean trend,
+        boolean negated,
+        int pattern,
+        boolean summed) {
+    /** Of series that are not added up. */
+    public RuleInput(
+            String text, Class<?> type, List<InputSelector> selectors, boolean trend, boolean negated, int pattern) {
+        this(text, type, selectors, trend, negated, pattern, false);
+    }
+
+    /** This one for another of the same text as well. */
+    RuleInput and(RuleInput same) {
+        return new RuleInput(text, type, selectors, trend, negated, pattern, summed || same.summed);
+    }
+
     public RuleInput {
         selectors = selectors.stream()
                 .sorted(Comparator.comparing(selector -> !selector.isName()))

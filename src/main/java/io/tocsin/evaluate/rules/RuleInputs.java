@@ -143,7 +143,8 @@ public final class RuleInputs {
                         input.selectors(),
                         input.trend(),
                         input.negated() || fact.role() == Role.NOT,
-                        input.pattern() < 0 ? -1 : place));
+                        input.pattern() < 0 ? -1 : place,
+                        input.summed()));
     }
 
     private static List<RuleInput> of(RuleOutline rule, FactGraph graph) {
@@ -156,7 +157,7 @@ public final class RuleInputs {
             boolean needed = pattern.role() == Role.EACH || pattern.role() == Role.EXISTS && plain;
             int position = needed ? i : -1;
             Stream.concat(of(rule, pattern, position), behind(pattern, position, graph))
-                    .forEach(input -> distinct.putIfAbsent(input.text(), input));
+                    .forEach(input -> distinct.merge(input.text(), input, RuleInput::and));
         }
         return List.copyOf(distinct.values());
     }
@@ -207,7 +208,16 @@ public final class RuleInputs {
                 selectors,
                 false,
                 pattern.role() == Role.NOT,
-                position);
+                position,
+                spec.total() && !staysInOneCluster(spec));
+    }
+
+    private static boolean staysInOneCluster(WindowSpec total) {
+        Stream<String> fixed = total.matchers().stream()
+                .filter(one -> one.isEqual() && !one.isRegex())
+                .map(LabelMatcher::name);
+        return Stream.concat(total.groupLabels().stream(), fixed)
+                .anyMatch(Set.of("cluster", "node", "instance")::contains);
     }
 
     private static List<InputSelector> selectors(List<String> metrics, boolean checks, List<LabelMatcher> matchers) {

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.query;
 
+import io.tocsin.model.Text;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -84,7 +85,7 @@ public final class RuleInputReport {
                         .computeIfAbsent(first.getInteger("pattern"), any -> new HashSet<>())
                         .addAll(clusters);
             }
-            inputs.add(input(views).put("clusters", listed(clusters)));
+            inputs.add(input(views).put("clusters", listed(clusters)).put("note", note(views, clusters)));
         }
         long seen = inputs.stream().filter(input -> input.getBoolean("seen")).count();
         boolean apart = seen == inputs.size() && haveNothingInCommon(clustersByPattern.values());
@@ -95,6 +96,16 @@ public final class RuleInputReport {
                 .put("input_state", state)
                 .put("shipped", lanes.get(0).getBoolean("shipped"))
                 .put("inputs", new JsonArray(inputs));
+    }
+
+    /** Null unless a total has series in several clusters. An earlier release does not say which inputs are added up. */
+    private static String note(List<JsonObject> views, Set<String> clusters) {
+        if (clusters.size() < 2 || views.stream().noneMatch(one -> one.getBoolean("summed", false))) {
+            return null;
+        }
+        return views.get(0).getString("input") + " stops at the cluster: its series in "
+                + Text.cut(String.join(", ", clusters), 200)
+                + " are added up separately; for one sum, give them the same label cluster";
     }
 
     private static Stream<JsonObject> inputsOf(JsonObject rule) {

@@ -138,6 +138,7 @@ public final class RuleInputService {
                 .put("input", input.text())
                 .put("negated", input.negated())
                 .put("pattern", input.pattern())
+                .put("summed", input.summed())
                 .put("seen", result.seen() || seenEarlier)
                 .put("series", result.found().series())
                 .put("fresh", result.found().fresh())

@@ -7,6 +7,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Text;
+import io.tocsin.model.Total;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.platform.call.Refusals;
 import io.vertx.core.Future;
@@ -53,7 +54,11 @@ public final class WhyNotService {
                 .compose(whyNot -> {
                     WhyNotRequest request = WhyNotRequest.of(rule, whyNot, node, monitor, rules);
                     return executor.<Object>submit(
-                            rules, name, EVALUATION_LIMIT, () -> WhyNotChain.answer(request, whyNot, rules));
+                            rules,
+                            name,
+                            EVALUATION_LIMIT,
+                            () -> WhyNotChain.answer(request, whyNot, rules)
+                                    .put("has_totals", hasTotals(name, whyNot, rules)));
                 })
                 .onComplete(any -> waiting--)
                 .recover(WhyNotService::notAnswered);
@@ -70,6 +75,13 @@ public final class WhyNotService {
         RuleInfo rule = find(ruleName, rules);
         WhyNot whyNot = rules.whyNot(rule.ref().name());
         return WhyNotChain.answer(WhyNotRequest.of(rule, whyNot, node, monitor, rules), whyNot, rules);
+    }
+
+    private static boolean hasTotals(String rule, WhyNot whyNot, RuleSet rules) {
+        return whyNot.factTypes().contains(Total.class)
+                || rules.graph().behind(rule).stream()
+                        .flatMap(other -> other.patterns().stream())
+                        .anyMatch(pattern -> pattern.type() == Total.class);
     }
 
     private static RuleInfo find(String name, RuleSet rules) {

@@ -69,6 +69,34 @@ class UnseenInputsTest {
         }
     }
 
+    @Test
+    void totalOfSeveralClustersIsSaidToStopAtEach() throws Exception {
+        Path rules = Files.createDirectories(folder.resolve("rules"));
+        Files.writeString(
+                rules.resolve("own.drl"),
+                "import io.tocsin.model.*;\n"
+                        + rule("all jobs", "", "Total(metric == \"jobs_waiting\", sum > 100)")
+                        + rule("each cluster", "", "Total(metric == \"jobs_waiting\", by == \"cluster\", sum > 100)"));
+        String jobs = """
+                {"type": "metric", "cluster": "%s", "node": "n1", "name": "jobs_waiting", "value": 60, "ttl": "1h"}""";
+        String note = "stops at the cluster: its series in east, west are added up separately";
+        try (LocalAppliance tocsin =
+                new LocalAppliance(folder, rules).config("").start()) {
+            tocsin.http().post("/api/v1/telemetry", "application/json", jobs.formatted("east"));
+            assertThat(tocsin.run("rules").out()).doesNotContain("stops at");
+            tocsin.http().post("/api/v1/telemetry", "application/json", jobs.formatted("west"));
+
+            assertThat(tocsin.run("rules").out()).containsOnlyOnce(note);
+            assertThat(tocsin.run("why-not", "all jobs", "--cluster", "east").out())
+                    .contains(note);
+            assertThat(tocsin.run("why-not", "each cluster", "--cluster", "east")
+                            .out())
+                    .contains("does not hold")
+                    .doesNotContain(note);
+            assertThat(tocsin.run("why-not", "all jobs").out()).contains(note);
+        }
+    }
+
     private Path rules() throws Exception {
         Path rules =
                 EditedRules.only(folder.resolve("rules"), "threshold/memory").folder();
