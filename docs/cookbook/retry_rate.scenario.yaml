@@ -1,19 +1,18 @@
 description: retry rate above 100 warns once and resolves after five quiet minutes
+# Write names and types as the exporter's page has them. 5x3 is the value 5, and three more intervals of it.
 cases:
 - name: a value that returns within the quiet time is the same alert
+  interval: 1m
+  types: {retry_rate: gauge}
+  scraped:
+    retry_rate{node=n1}: 120 50x3 130 50x5
   timeline:
   - at: 0s
-    send: {type: metric, node: n1, name: retry_rate, value: 120, ttl: 1h}
     expect:
-      alerts: [{alert_type: retry_rate, node: n1, state: firing}]
+      alerts: [{alert_type: retry_rate, node: n1, state: firing, severity: warning}]
       notifications: [{receiver: log, change: fired}, {receiver: slack, change: fired}]
-  - at: 1m
-    send: {type: metric, node: n1, name: retry_rate, value: 50, ttl: 1h}
   - at: 5m
-    send: {type: metric, node: n1, name: retry_rate, value: 130, ttl: 1h}
     expect: {alerts: [], notifications: []}
-  - at: 6m
-    send: {type: metric, node: n1, name: retry_rate, value: 50, ttl: 1h}
   - at: 10m59s
     expect: {alerts: [], notifications: []}
   - at: 11m
@@ -21,7 +20,11 @@ cases:
       alerts: [{alert_type: retry_rate, node: n1, state: resolved}]
       notifications: [{receiver: log, change: resolved}, {receiver: slack, change: resolved}]
 - name: a value below the limit does not fire
+  interval: 1m
+  types: {retry_rate: gauge}
+  scraped:
+    retry_rate{node=n1}: 100
   timeline:
   - at: 0s
-    send: {type: metric, node: n1, name: retry_rate, value: 100, labels: null, ttl: 1h}
+    send: {type: metric, node: n9, name: retry_rate, value: 1, labels: null}   # a message may lack optional fields
     expect: {alerts: [], notifications: []}

@@ -1,19 +1,23 @@
 description: @words@ must be above 100 for a minute before the alert fires
+# Write names and types as the exporter's page has them. 5x3 is the value 5, and three more intervals of it.
 cases:
 - name: fires after a minute, whatever the value above the limit
+  interval: 10s
+  types: {@name@: gauge}
+  scraped:
+    @name@{node=n1}: 140x5 110
   timeline:
   - at: 59s
-    every: {from: 0s, to: 50s, step: 10s, send: {type: metric, node: n1, name: @name@, value: 140, ttl: 1h}}
     expect: {notifications: []}
   - at: 1m
-    send: {type: metric, node: n1, name: @name@, value: 110, ttl: 1h}
     expect:
       alerts: [{alert_type: @name@, node: n1, state: firing, severity: warning}]
 - name: a spike does not fire
+  interval: 10s
+  types: {@name@: gauge}
+  scraped:
+    @name@{node=n1}: 900x4 90x55
   timeline:
-  - at: 0s
-    send: {type: metric, node: n1, name: @name@, value: 900, labels: null, ttl: 1h}
-  - at: 50s
-    send: {type: metric, node: n1, name: @name@, value: 90, ttl: 1h}
   - at: 10m
+    send: {type: metric, node: n9, name: @name@, value: 1, labels: null}   # a message may lack optional fields
     expect: {alerts: [], notifications: []}

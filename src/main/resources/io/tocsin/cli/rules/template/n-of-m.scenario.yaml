@@ -1,33 +1,29 @@
 description: @words@ above 100 on three nodes at the same time is critical
+# Write names and types as the exporter's page has them. 5x3 is the value 5, and three more intervals of it.
 cases:
 - name: three of four nodes fire
+  interval: 10s
+  types: {@name@: gauge}
+  scraped:
+    @name@{node=n1}: 150x9
+    @name@{node=n2}: 150x5 20x3
+    @name@{node=n3}: 150x9
+    @name@{node=n4}: 10x9
   timeline:
   - at: 30s
-    every:
-      from: 0s
-      to: 30s
-      step: 10s
-      send:
-      - {type: metric, node: n1, name: @name@, value: 150, ttl: 1h}
-      - {type: metric, node: n2, name: @name@, value: 150, ttl: 1h}
-      - {type: metric, node: n3, name: @name@, value: 150, ttl: 1h}
-      - {type: metric, node: n4, name: @name@, value: 10, ttl: 1h}
     expect:
       alerts: [{alert_type: @name@, state: firing, severity: critical}]
-  - at: 1m
-    send: {type: metric, node: n2, name: @name@, value: 20, ttl: 1h}
   - at: 1m30s
     expect:
       alerts: [{alert_type: @name@, state: resolved}]
 - name: two nodes do not fire
+  interval: 10s
+  types: {@name@: gauge}
+  scraped:
+    @name@{node=n1}: 150x30
+    @name@{node=n2}: 150x30
+    @name@{node=n3}: 100x30
   timeline:
   - at: 5m
-    every:
-      from: 0s
-      to: 5m
-      step: 10s
-      send:
-      - {type: metric, node: n1, name: @name@, value: 150, ttl: 1h}
-      - {type: metric, node: n2, name: @name@, value: 150, labels: null, ttl: 1h}
-      - {type: metric, node: n3, name: @name@, value: 100, ttl: 1h}
+    send: {type: metric, node: n9, name: @name@, value: 1, labels: null}   # a message may lack optional fields
     expect: {alerts: [], notifications: []}

@@ -1,26 +1,26 @@
 description: @words@ that grows by more than 10 a minute warns, however large it is
+# Write names and types as the exporter's page has them. 5x3 is the value 5, and three more intervals of it.
 cases:
 - name: fires while it grows and resolves when it is constant
+  interval: 1m
+  types: {@name@: gauge}
+  scraped:
+    @name@{node=n1}: 100x30 200 300 400 500x26
   timeline:
   - at: 30m
-    every: {from: 0s, to: 30m, step: 1m, send: {type: metric, node: n1, name: @name@, value: 100, ttl: 5m}}
     expect: {alerts: []}
-  - at: 31m
-    send: {type: metric, node: n1, name: @name@, value: 200, ttl: 5m}
-  - at: 32m
-    send: {type: metric, node: n1, name: @name@, value: 300, ttl: 5m}
-  - at: 33m
-    send: {type: metric, node: n1, name: @name@, value: 400, ttl: 5m}
   - at: 36m
-    every: {from: 34m, to: 36m, step: 1m, send: {type: metric, node: n1, name: @name@, value: 500, ttl: 5m}}
     expect:
       alerts: [{alert_type: @name@, node: n1, state: firing, severity: warning}]
   - at: 60m
-    every: {from: 37m, to: 60m, step: 1m, send: {type: metric, node: n1, name: @name@, value: 500, ttl: 5m}}
     expect:
       alerts: [{alert_type: @name@, node: n1, state: resolved}]
 - name: a large value that does not grow does not fire
+  interval: 1m
+  types: {@name@: gauge}
+  scraped:
+    @name@{node=n1}: 900000x40
   timeline:
   - at: 40m
-    every: {from: 0s, to: 40m, step: 1m, send: {type: metric, node: n1, name: @name@, value: 900000, labels: null, ttl: 5m}}
+    send: {type: metric, node: n9, name: @name@, value: 1, labels: null}   # a message may lack optional fields
     expect: {alerts: [], notifications: []}

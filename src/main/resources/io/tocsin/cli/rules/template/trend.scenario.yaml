@@ -1,26 +1,26 @@
 description: @words@ that will reach 1000 within two hours warns before it does
+# Write names and types as the exporter's page has them. 5x3 is the value 5, and three more intervals of it.
 cases:
 - name: fires while it grows and resolves when it is constant
+  interval: 10s
+  types: {@name@: gauge}
+  scraped:
+    @name@{node=n1}: 600x96 620x5 640x5 660x5 680x95
   timeline:
   - at: 16m
-    every: {from: 0s, to: 16m, step: 10s, send: {type: metric, node: n1, name: @name@, value: 600, ttl: 5m}}
     expect: {alerts: []}
-  - at: 17m
-    every: {from: 16m10s, to: 17m, step: 10s, send: {type: metric, node: n1, name: @name@, value: 620, ttl: 5m}}
-  - at: 18m
-    every: {from: 17m10s, to: 18m, step: 10s, send: {type: metric, node: n1, name: @name@, value: 640, ttl: 5m}}
-  - at: 19m
-    every: {from: 18m10s, to: 19m, step: 10s, send: {type: metric, node: n1, name: @name@, value: 660, ttl: 5m}}
   - at: 20m
-    every: {from: 19m10s, to: 20m, step: 10s, send: {type: metric, node: n1, name: @name@, value: 680, ttl: 5m}}
     expect:
       alerts: [{alert_type: @name@, node: n1, state: firing, severity: warning}]
   - at: 35m
-    every: {from: 20m10s, to: 35m, step: 10s, send: {type: metric, node: n1, name: @name@, value: 680, ttl: 5m}}
     expect:
       alerts: [{alert_type: @name@, node: n1, state: resolved}]
 - name: a constant value does not fire, however near the limit
+  interval: 10s
+  types: {@name@: gauge}
+  scraped:
+    @name@{node=n1}: 990x240
   timeline:
   - at: 40m
-    every: {from: 0s, to: 40m, step: 10s, send: {type: metric, node: n1, name: @name@, value: 990, labels: null, ttl: 5m}}
+    send: {type: metric, node: n9, name: @name@, value: 1, labels: null}   # a message may lack optional fields
     expect: {alerts: [], notifications: []}
