@@ -11,8 +11,6 @@ import io.tocsin.evaluate.engine.MixedNetworks;
 import io.tocsin.evaluate.engine.RuleCompiler;
 import io.tocsin.evaluate.engine.RunningRules;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
-import io.tocsin.evaluate.parse.DrlText;
-import io.tocsin.evaluate.parse.EndedPatterns;
 import io.tocsin.evaluate.parse.FactGraph;
 import io.tocsin.evaluate.parse.KeepingRules;
 import io.tocsin.evaluate.parse.RightSide;
@@ -22,6 +20,7 @@ import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleMarks;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.RuleProblems;
+import io.tocsin.evaluate.parse.StaleReadings;
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.evaluate.rules.DrlFiles;
@@ -59,10 +58,6 @@ import org.kie.api.runtime.rule.Match;
 
 /** The rules of a folder, checked and compiled. Thread-safe; the sessions of all monitored clusters share one. */
 public final class RuleSet implements AutoCloseable {
-    /** How a rule, or a function that it uses, asks for readings that are not fresh. */
-    private static final Pattern STALE =
-            Pattern.compile("!\\s*(?:(?!this\\b)\\w+\\.)?fresh\\b|\\bfresh\\s*(==\\s*false|!=\\s*true)\\b");
-
     private static final Pattern ROUTES = Pattern.compile("new\\s+(Route|Escalation)\\s*\\(|Escalation\\s*\\.\\s*step");
 
     /** Shared by all sessions, as creating it searches the whole class path for files of settings. */
@@ -141,10 +136,7 @@ public final class RuleSet implements AutoCloseable {
                 .map(rule -> rule.ref().name())
                 .collect(Collectors.toUnmodifiableSet());
         this.onStaleReadings = rules.values().stream()
-                .filter(rule -> asksForStale(FactGraph.ownText(rule.text()))
-                        || files.graph().behind(rule.ref().name()).stream()
-                                .anyMatch(other -> !RuleAttributes.isDisabled(other.info())
-                                        && asksForStale(other.info().text())))
+                .filter(rule -> StaleReadings.areAskedBy(rule, files.graph()))
                 .map(rule -> rule.ref().name())
                 .collect(Collectors.toUnmodifiableSet());
         this.trends = Set.copyOf(files.trends());
@@ -457,12 +449,6 @@ public final class RuleSet implements AutoCloseable {
     /** Whether a rule matches readings because they are not fresh, so that silence is its evidence. */
     public boolean asksForStaleReadings(String rule) {
         return onStaleReadings.contains(rule);
-    }
-
-    private static boolean asksForStale(String rule) {
-        return EndedPatterns.asksForEnded(rule)
-                || rule.contains("fresh")
-                        && STALE.matcher(new DrlText("", rule).code()).find();
     }
 
     /** Whether such a rule may match a trend. */

@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Alerts whose rules match facts that other rules conclude. */
@@ -148,6 +149,31 @@ class DeclaredFactsTest {
             monitor.put(2, metric("n1", "other", 2, 1));
 
             assertThat(monitor.isOpen("gone")).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ended | $m.value() > 0 | ended       | false
+            ended | $m.value() > 0 | isSet(this) | false
+            fresh | $m.value() < 0 | !fresh      | false
+            fresh | $m.fresh()     | !fresh      | true
+            seen  | $m.fresh()     | !seen       | true
+            """)
+    void valueOfAFieldAndNotItsNameLetsSilenceCompleteAHold(String field, String value, String asked, boolean fires)
+            throws RuleProblems {
+        try (RuleSet rules = rules("""
+    declare Job node : String %1$s : boolean end
+    function boolean isSet(Job job) { return job.%1$s(); }
+    rule "job" when $m : Metric(name == "job") then insertLogical(new Job($m.node(), %2$s)); end
+    rule "over" when $j : Job(%3$s) then insertLogical(Finding.of("over", $j).critical("is " + $j.%1$s()).holdFor("10m")); end
+    """.formatted(field, value, asked));
+                MonitorFixture monitor = new MonitorFixture(rules)) {
+            monitor.put(1, metric("n1", "job", 1, 1));
+            monitor.advance(900);
+
+            assertThat(monitor.kinds("over")).contains("PENDING");
+            assertThat(monitor.kinds("over").contains("FIRED")).isEqualTo(fires);
         }
     }
 

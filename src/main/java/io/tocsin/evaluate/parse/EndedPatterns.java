@@ -29,7 +29,7 @@ public final class EndedPatterns {
     private EndedPatterns() {}
 
     /** Whether the text of a rule, with its functions, asks for series that have ended. */
-    public static boolean asksForEnded(String rule) {
+    static boolean asksForEnded(String rule) {
         return rule.contains("ended")
                 && ENDED.matcher(new DrlText("", rule).code())
                         .results()
@@ -42,9 +42,8 @@ public final class EndedPatterns {
         // any fact of the rule may be passed to such a function
         if (rule.when() < 0
                 || rule.usedFunctions().stream()
-                        .anyMatch(one -> ANY_FIELD
-                                .matcher(one.text().code(one.section()))
-                                .find())) {
+                        .anyMatch(
+                                one -> looksAtEitherField(one, rule.functions().declared()))) {
             return edits;
         }
         for (PatternText pattern : PatternText.in(rule.text(), new Section(rule.when(), rule.then()))) {
@@ -60,6 +59,14 @@ public final class EndedPatterns {
             }
         }
         return edits;
+    }
+
+    private static boolean looksAtEitherField(RuleFunction function, DeclaredTypes declared) {
+        String code = function.text().code(function.section());
+        return ANY_FIELD.matcher(code).find()
+                && ANY_FIELD
+                        .matcher(StaleReadings.withFieldsByMeaning(code, declared, (fact, field) -> false))
+                        .find();
     }
 
     /** A rule may also pass the field on in a declared fact, for another rule to ask. */

@@ -88,6 +88,15 @@ public record FactDeclaration(DrlText text, DrlText.Section section, String name
      */
     public record Choice(int index, String field, List<String> texts) {}
 
+    /** The names of its fields, in their order. */
+    public List<String> fields() {
+        return FIELD.matcher(text.code())
+                .region(section.start(), section.end())
+                .results()
+                .map(field -> field.group(1))
+                .toList();
+    }
+
     /** The fields that list their texts. */
     public List<Choice> choices() {
         List<Choice> choices = new ArrayList<>();
