@@ -13,6 +13,7 @@ import io.tocsin.evaluate.engine.RunningRules;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.parse.FactGraph;
 import io.tocsin.evaluate.parse.KeepingRules;
+import io.tocsin.evaluate.parse.KeepingText;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.parse.RuleElement;
@@ -410,7 +411,7 @@ public final class RuleSet implements AutoCloseable {
     /** A rule that Tocsin has {@linkplain KeepingRules made} to keep the alerts of a type open; null if there is none. */
     public RuleRef keeperOf(String alertType) {
         return rules.values().stream()
-                .filter(rule -> KeepingRules.keeps(rule, alertType))
+                .filter(rule -> KeepingText.keeps(rule, alertType))
                 .map(RuleInfo::ref)
                 .min(Comparator.comparing(RuleRef::name))
                 .orElse(null);

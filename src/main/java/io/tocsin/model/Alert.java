@@ -252,6 +252,17 @@ public record Alert(
         return own == null || own.equals(value);
     }
 
+    /** Whether a fact has its subject, or its node and labels as far as both have them; see {@link FactScope}. */
+    public boolean agreesWith(Object fact) {
+        return FactScope.agree(this, fact);
+    }
+
+    /** False if a subject differs from its own only in labels, and so is another series of the same metric. */
+    public boolean isNoSiblingOf(String other) {
+        return subject().equals(other)
+                || !SeriesNames.withoutLabels(subject()).equals(SeriesNames.withoutLabels(other));
+    }
+
     /** Whether it is acknowledged. */
     public boolean acknowledged() {
         return ack != null;

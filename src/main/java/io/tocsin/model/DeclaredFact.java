@@ -94,7 +94,7 @@ public abstract class DeclaredFact {
     }
 
     /** In the order of the fields; null is empty. */
-    private static Map<String, String> textsOf(DeclaredFact fact) {
+    static Map<String, String> textsOf(DeclaredFact fact) {
         Set<String> ofText = TEXT_FIELDS.get(fact.getClass());
         Map<String, String> texts = new LinkedHashMap<>();
         for (int i = 0; i < fact.values.length; i++) {

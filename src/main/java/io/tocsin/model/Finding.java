@@ -208,6 +208,11 @@ public record Finding(
                 said.runbook());
     }
 
+    /** With the severity of an open alert, if that has not fired with this finding's severity or a higher one. */
+    public Finding notAbove(Alert alert) {
+        return alert.hasFiredAs(severity) ? this : severity(ExceptionMarks.ruleSeverity(alert), message);
+    }
+
     /**
      * What it means for the work of its service; see {@link EffectOnWork}.
      *

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Joins names to keys of series and to subjects of alerts. Different names never give the same text: a separator within
@@ -13,6 +14,7 @@ final class SeriesNames {
     private static final char SUBJECT = '/';
     private static final char KEY = '|';
     private static final String NEXT_LABEL = ", ";
+    private static final Pattern LABEL_END = Pattern.compile("(?<!\\\\)" + NEXT_LABEL);
 
     private SeriesNames() {}
 
@@ -96,6 +98,28 @@ final class SeriesNames {
                                 + '='
                                 + (separates(value) ? escape(value, ',') : value)));
         return all.toString();
+    }
+
+    /** The {@linkplain #labels labels} at the end of a subject or key, without those that had to be escaped. */
+    static Map<String, String> labelsIn(String name) {
+        int open = name.indexOf('{');
+        if (open < 0 || !name.endsWith("}")) {
+            return Map.of();
+        }
+        Map<String, String> labels = new TreeMap<>();
+        for (String label : LABEL_END.split(name.substring(open + 1, name.length() - 1))) {
+            int sign = label.indexOf('=');
+            if (sign > 0 && label.indexOf('\\') < 0) {
+                labels.put(label.substring(0, sign), label.substring(sign + 1));
+            }
+        }
+        return labels;
+    }
+
+    /** A subject up to its labels. */
+    static String withoutLabels(String subject) {
+        int open = subject.indexOf('{');
+        return open < 0 ? subject : subject.substring(0, open);
     }
 
     private static boolean separates(String text) {

@@ -45,9 +45,16 @@ final class CrossProductCheck {
         if (rule.patterns().stream().anyMatch(pattern -> pattern.role() == Role.OR)) {
             return null;
         }
-        List<FactPattern> patterns =
-                rule.patterns().stream().filter(CrossProductCheck::matchesMany).toList();
-        Set<String> joined = new HashSet<>();
+        // the rule of a staysWhile begins with the alert, which Tocsin has joined and the author has not written
+        boolean stays = rule.info().madeOf() != null
+                && rule.patterns().stream()
+                        .limit(1)
+                        .anyMatch(first -> "$kept".equals(first.tree().getIdentifier()));
+        List<FactPattern> patterns = rule.patterns().stream()
+                .skip(stays ? 1 : 0)
+                .filter(CrossProductCheck::matchesMany)
+                .toList();
+        Set<String> joined = new HashSet<>(stays ? Set.of("$kept", "$keptSubject", "$keptNode") : Set.of());
         RuleProblem warning = null;
         List<FactPattern> many = patterns.size() < 2
                 ? patterns

@@ -1,15 +1,12 @@
 package io.tocsin.evaluate.parse;
 
 import io.tocsin.evaluate.parse.DrlText.Section;
-import io.tocsin.model.Alert;
+import io.tocsin.evaluate.parse.KeepingJoins.Selection;
 import io.tocsin.model.DeclaredFact;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Source;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,10 +28,15 @@ import java.util.stream.Collectors;
  *     insertLogical(Finding.of("link_down", $still).keepsOpen($kept).warning("no link"));
  * end
  * }</pre>
+ *
+ * <p>The example leaves out that the rule also goes on holding an alert of a lower severity, without raising it. That happens when
+ * somebody edits the finding's severity while its alert is held.
  */
 public final class KeepingRules {
     private static final String STAYS_WHILE = "staysWhile";
-    private static final String ALERT = "$kept : Alert(";
+    static final String ALERT = "$kept : Alert(";
+    static final String OR_KEPT_BY = " || this.isRaisedBy(";
+    static final String NOT_ABOVE = ".notAbove($kept)";
 
     private static final Pattern TITLE =
             Pattern.compile("rule\\s*+(?:\"((?:[^\"\\\\\\n]|\\\\.)*+)\"|'([^'\"\\n]*+)'|([\\w$]++))");
@@ -90,12 +92,6 @@ public final class KeepingRules {
         return rules.origins.isEmpty() ? file : file.appended(rules.appended.toString(), rules.origins);
     }
 
-    /** Whether Tocsin has made a rule to keep the alerts of a type open. */
-    public static boolean keeps(RuleInfo rule, String alertType) {
-        return rule.madeOf() != null
-                && FactGraph.ownText(rule.text()).contains(ALERT + "alertType == \"" + alertType + "\"");
-    }
-
     private void addThoseOf(Section rule) {
         List<Section> calls = text.endings(rule);
         Matcher title = TITLE.matcher(text.uncommented()).region(rule.start(), rule.end());
@@ -144,11 +140,14 @@ public final class KeepingRules {
             report(
                     open,
                     "staysWhile takes a pattern, further ones after \"and\", and then a message if you like",
-                    "write it as in .staysWhile(Metric(name == \"up\", value == 0))");
+                    "write it as in .staysWhile(Metric(name == \"workers\", value == 0))");
             return;
         }
         Class<?> type = functions.declared().factType(fact.group(2));
-        List<String> joins = type == null ? List.of() : joins(type);
+        Section inside = new Section(fact.end(), constrained ? end - 1 : end);
+        List<String> joins = type == null
+                ? List.of()
+                : KeepingJoins.of(type, Selection.of(fact.group(2), arguments, inside, functions), selection(ending));
         if (joins == null) {
             report(
                     open + fact.start(2),
@@ -157,13 +156,14 @@ public final class KeepingRules {
             return;
         }
         String variable = fact.group(1) == null ? "$still" : fact.group(1);
-        String own = constrained
-                ? arguments.uncommented().subSequence(fact.end(), end - 1).toString()
-                : "";
+        String own = arguments
+                .uncommented()
+                .subSequence(inside.start(), inside.end())
+                .toString();
         String about = type == null || DeclaredFact.isDeclared(type) ? "$kept.node()" : variable;
         int line = text.line(ending.call.start());
         begin(ending, name);
-        add("when\n    " + openAlert(ending) + bindings(joins) + ")", line);
+        add("when\n    " + openAlert(ending, name) + KeepingJoins.bindings(joins) + ")", line);
         String separator = own.isBlank() || joins.isEmpty() ? "" : ", ";
         String constraints = own.stripTrailing() + separator + String.join(", ", joins);
         addCopy("    " + variable + " : " + fact.group(2) + "(", constraints + ")", open + fact.end());
@@ -171,7 +171,7 @@ public final class KeepingRules {
             addCopy("    ", arguments.uncommented().subSequence(further.start(1), comma), open + further.start(1));
         }
         String message = arguments.compact(new Section(Math.min(comma + 1, length), length));
-        add("then\n    insertLogical(" + keepingFinding(ending, about, message) + ");\nend", line);
+        add("then\n    insertLogical(" + keepingFinding(ending, about, message) + notAbove(ending) + ");\nend", line);
     }
 
     /** The first comma outside of brackets from an offset on; the end if there is none. */
@@ -184,30 +184,24 @@ public final class KeepingRules {
         return Math.min(at, length);
     }
 
-    private static String bindings(List<String> joins) {
-        return (joins.stream().anyMatch(join -> join.endsWith("$keptSubject")) ? ", $keptSubject : subject" : "")
-                + (joins.stream().anyMatch(join -> join.endsWith("$keptNode")) ? ", $keptNode : node" : "");
+    /** What the pattern selects that a finding is about. */
+    private Selection selection(Ending ending) {
+        String about = ending.finding.finding().argument(1).code();
+        RightSide.Call subject = ending.finding.first(".subject");
+        return PatternText.in(text, new Section(ending.when, ending.then)).stream()
+                .filter(pattern -> subject == null
+                        ? about.equals(pattern.variable())
+                        : givesSubject(pattern, subject.argument(0).code()))
+                .map(pattern -> Selection.of(pattern.type(), text, pattern.inside(), functions))
+                .findFirst()
+                .orElse(Selection.NONE);
     }
 
-    /** The constraints by which a fact is about the open alert; null if a type has none. */
-    private static List<String> joins(Class<?> type) {
-        Set<String> fields = FactTypes.fields(type);
-        if (type == Source.class) {
-            return List.of("name == $keptSubject");
-        }
-        if (fields.contains("subject") && type != Alert.class) {
-            return List.of("subject == $keptSubject");
-        }
-        if (!DeclaredFact.isDeclared(type)) {
-            return null;
-        }
-        // Finding.of(type, $fact) makes labels of the text fields; other fields say nothing about the subject
-        return fields.stream()
-                .filter(field -> FactTypes.fieldType(type, field) == String.class)
-                .map(field -> field.equals("node")
-                        ? "node == $keptNode"
-                        : "$kept.hasNoOtherLabel(\"" + field + "\", " + field + ")")
-                .toList();
+    private boolean givesSubject(PatternText pattern, String code) {
+        Section bound = pattern.bindings().get(code);
+        return bound == null
+                ? code.equals(pattern.variable() + ".subject()")
+                : text.compact(bound).equals("subject");
     }
 
     /** @param message the one that the author has given for this time; empty if there is none */
@@ -243,15 +237,19 @@ public final class KeepingRules {
     }
 
     /** The pattern of the alert that has fired, without its closing bracket. A computed type is known only by its rule. */
-    private static String openAlert(Ending ending) {
+    private static String openAlert(Ending ending, String name) {
         Matcher end = TYPE_ENDING.matcher(ending.type().code());
         String type = ending.type().literal() != null
                 ? "alertType == " + ending.type().code()
                 : (end.matches() ? "alertType.endsWith(" + end.group(1) + "), " : "") + "this.isRaisedBy(\""
                         + ending.title + "\")";
         Severity severity = ending.finding.severity();
-        return ALERT + type + ", this.hasFiredAs(Severity." + (severity == null ? Severity.INFO : severity).name()
-                + ")";
+        return ALERT + type + ", this.hasFiredAs(Severity." + (severity == null ? Severity.INFO : severity).name() + ")"
+                + (severity == null ? "" : OR_KEPT_BY + '"' + name + "\")");
+    }
+
+    private static String notAbove(Ending ending) {
+        return ending.finding.severity() == null ? "" : NOT_ABOVE;
     }
 
     private void addClear(Ending ending, String name) {
@@ -292,9 +290,10 @@ public final class KeepingRules {
                 edits.add(new TextEdit(limit.at(), limit.at() + limit.written().length(), level));
             }
         }
+        edits.add(new TextEdit(close, close, notAbove(ending)));
         begin(ending, name);
         addCopy("", edited(ending.when, ending.then, edits), ending.when);
-        add("    " + openAlert(ending) + ", subject == " + subject + ")\nthen", text.line(ending.call.start()));
+        add("    " + openAlert(ending, name) + ", subject == " + subject + ")\nthen", text.line(ending.call.start()));
         addCopy("    ", edited(start, Math.min(close + 1, ending.rule.end()), edits) + ";", start);
         add("end", text.line(ending.call.start()));
     }

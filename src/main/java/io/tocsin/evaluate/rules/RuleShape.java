@@ -1,6 +1,7 @@
 package io.tocsin.evaluate.rules;
 
 import io.tocsin.evaluate.parse.DrlText;
+import io.tocsin.evaluate.parse.KeepingText;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.model.RuleInfo;
 import java.util.ArrayList;
@@ -38,7 +39,8 @@ public final class RuleShape {
         return RuleFolder.isTable(rule.ref().file()) ? rule.text() : of(rule.text(), true);
     }
 
-    private static String of(String drl, boolean numbers) {
+    private static String of(String written, boolean numbers) {
+        String drl = KeepingText.comparable(written);
         List<String> tokens = new ArrayList<>();
         DrlText text = new DrlText("", drl);
         int when = Math.max(0, text.find("when", 0, drl.length()));

@@ -1,6 +1,7 @@
 package io.tocsin.monitor.evidence;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.parse.KeepingText;
 import io.tocsin.model.Because;
 import io.tocsin.model.Life;
 import io.tocsin.model.RuleInfo;
@@ -39,6 +40,11 @@ public final class ChangedRules implements Predicate<Life> {
                         .anyMatch(rule -> differs(previousText(hash, rule.name()), rules.rule(rule.name())));
     }
 
+    /** Whether the rules under which an alert last changed are known to have had a rule of a name. */
+    public boolean existed(Life life, String rule) {
+        return previousText(life.alert().ruleHash(), rule) != null;
+    }
+
     private String previousText(String hash, String name) {
         return cache.computeIfAbsent(hash, any -> new HashMap<>())
                 .computeIfAbsent(name, rule -> Optional.ofNullable(previous.of(hash, rule)))
@@ -46,6 +52,9 @@ public final class ChangedRules implements Predicate<Life> {
     }
 
     private static boolean differs(String before, RuleInfo now) {
-        return before != null && (now == null || !now.text().equals(before));
+        return before != null
+                && (now == null
+                        || !now.text().equals(before)
+                                && !KeepingText.comparable(now.text()).equals(before));
     }
 }
