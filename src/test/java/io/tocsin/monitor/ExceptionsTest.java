@@ -149,7 +149,8 @@ class ExceptionsTest extends TeamsFixture {
         assertThat(fixture.alert("memory_usage").symptom().limit()).isEqualTo(4);
         memory(60, 3);
         assertThat(fixture.alerts()).isEmpty();
-        assertThat(whyNot("memory alert stays")).startsWith("usagePercent > limit() - 5: is 3, 1 short of 4");
+        assertThat(whyNot("memory is above 85 percent (clear)"))
+                .startsWith("usagePercent > limit() - 5: is 3, 1 short of 4");
     }
 
     @Test

@@ -128,7 +128,7 @@ class WhyIT {
         PackagedJar.Result near = whyNot("memry is abov 85", "n3");
         assertThat(near.code()).isEqualTo(1);
         assertThat(near.err()).contains("there is no rule", "did you mean \"memory is above 85 percent\"");
-        assertThat(whyNot("memory", "n3").err()).contains("matches 3 rules", "write more of the name");
+        assertThat(whyNot("memory", "n3").err()).contains("matches 2 rules", "write more of the name");
         assertThat(tocsin.http().get("/api/v1/rules/nope/why-not?node=n1").status())
                 .isEqualTo(404);
         assertThat(whyNot("memory is above", "n33").code()).isEqualTo(1);

@@ -261,7 +261,7 @@ class WhyNotAnswerTest {
         assertThat(summary("quorum is lost"))
                 .isEqualTo("votesLeftInTopology(this, $lost) < quorum: $lost is empty, quorum is 2");
         assertThat(summary("health check fails")).startsWith("result == CheckResult.FAIL: is pass");
-        assertThat(summary("memory alert stays until 80 percent"))
+        assertThat(summary("memory is above 85 percent (clear)"))
                 .isEqualTo("usagePercent > limit() - 5: is 71.2, 8.8 short of 80");
     }
 
