@@ -3,6 +3,7 @@ package io.tocsin.evaluate;
 import io.tocsin.evaluate.declared.ConcludedFact;
 import io.tocsin.evaluate.engine.AccumulatedFacts;
 import io.tocsin.evaluate.engine.MatchedFacts;
+import io.tocsin.evaluate.parse.KeepingText;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Because;
@@ -128,9 +129,15 @@ final class StandingFindings {
                 left.remove(this);
             }
             unlink(key, facts);
-            if (counted != null || !isCovered(this)) {
+            if (counted != null || !isCovered(this) || left.stream().anyMatch(this::handsOverTo)) {
                 mark.accept(key);
             }
+        }
+
+        /** A {@code staysWhile} may find just what its rule does, but the alert has to know which of them holds it. */
+        private boolean handsOverTo(MatchFinding other) {
+            return !other.rule.equals(rule)
+                    && (KeepingText.titleIn(rule.name()) != null || KeepingText.titleIn(other.rule.name()) != null);
         }
     }
 

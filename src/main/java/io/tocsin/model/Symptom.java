@@ -74,6 +74,12 @@ public record Symptom(
                 severity, message, value, limit, limitType, context, quietFor, runbook, rules, other, annotations);
     }
 
+    /** The same with other {@link #rules}. */
+    public Symptom withRules(List<RuleRef> others) {
+        return new Symptom(
+                severity, message, value, limit, limitType, context, quietFor, runbook, others, sent, annotations);
+    }
+
     /** The same with another {@link #context}. */
     public Symptom withContext(Map<String, Object> other) {
         return new Symptom(

@@ -118,8 +118,8 @@ public final class ClusterMonitor implements AutoCloseable {
             Predicate<Life> rulesChanged,
             ResumePoint resumed,
             Instant now) {
-        ClusterSnapshot restored =
-                MovedInstants.notInFuture(MonitorRestore.inPresentForm(stored, settings.recipients(), now), now);
+        ClusterSnapshot restored = MovedInstants.notInFuture(
+                MonitorRestore.inPresentForm(stored, rules, rulesChanged, settings.recipients(), now), now);
         this.settings = settings;
         this.recipients = settings.recipients();
         this.outputs = settings.outputs().withoutRemoved();

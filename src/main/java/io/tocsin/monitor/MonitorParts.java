@@ -91,6 +91,7 @@ final class MonitorParts {
     final EscalationPlanner escalations;
     final RecentChanges changes;
     final AlertRegistry alerts;
+    final ShownAlerts shown;
     final SuppressionFinder suppressions;
     final AffectedTeams affected;
     final AlertRouting routing;
@@ -143,7 +144,7 @@ final class MonitorParts {
         PagingReview paging = new PagingReview(recipients);
 
         // registry
-        ShownAlerts shown = new ShownAlerts(session);
+        shown = new ShownAlerts(session);
         EndedAlerts ended = new EndedAlerts();
         changes = new RecentChanges(restored);
         alerts = new AlertRegistry(

@@ -9,6 +9,7 @@ import io.tocsin.model.Cause;
 import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Lifecycle;
 import io.tocsin.monitor.evidence.AlertEvidence;
+import io.tocsin.monitor.evidence.RetitledRules;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.plan.Rerouting;
 import io.tocsin.monitor.registry.AlertRegistry;
@@ -74,6 +75,7 @@ final class MonitorReload {
         alerts.step().collapseEscalations();
         alerts.useLifecycle(new Lifecycle(rules.hash()));
         alerts.openLives().forEach(life -> parts.affected.changed(life.alert().id()));
+        passOnKeptAlerts(rules);
         evidence.useRules(rules);
         try {
             session.reload(rules);
@@ -89,6 +91,21 @@ final class MonitorReload {
             }
         }
         parts.settleLoop.settle(Cause.RULES, now);
+    }
+
+    /** Lets the new rules see which of them hold an alert. Other reasons are no transition, so its fact may not say that yet. */
+    private void passOnKeptAlerts(RuleSet rules) {
+        RetitledRules titles = new RetitledRules(rules);
+        RuleSet former = session.view().rules();
+        for (Life life :
+                alerts.openLives().stream().filter(RetitledRules::isKept).toList()) {
+            Life followed = titles.follow(life, rule -> former.written(rule) != null);
+            if (followed != life) {
+                alerts.replaceIfOpen(followed);
+                alerts.store(followed);
+            }
+            parts.shown.show(followed.alert());
+        }
     }
 
     /** Moves the fired alerts to the receivers in force; those that are about to end only leave the removed ones. */

@@ -1,6 +1,7 @@
 package io.tocsin.monitor;
 
 import io.tocsin.evaluate.RuleSession;
+import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.VaryingLabel;
 import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
@@ -9,7 +10,9 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.evidence.AlertSenders;
+import io.tocsin.monitor.evidence.ChangedRules;
 import io.tocsin.monitor.evidence.InternalFindings;
+import io.tocsin.monitor.evidence.RetitledRules;
 import io.tocsin.monitor.likely.StoredGuesses;
 import io.tocsin.monitor.plan.LastWords;
 import io.tocsin.monitor.readings.ClockFindings;
@@ -121,9 +124,16 @@ final class MonitorRestore {
         parts.alerts.reassessMuted(now.plus(settings.session().defaultTtl()));
     }
 
-    /** Earlier versions stored a derived health among the reasons of an alert as if it were a reading, let a guess suppress it, and kept no last words. */
-    static ClusterSnapshot inPresentForm(ClusterSnapshot stored, Recipients recipients, Instant now) {
+    /**
+     * Earlier versions stored a derived health among the reasons of an alert as if it were a reading, let a guess suppress it, and
+     * kept no last words. Rules may also have got other titles meanwhile.
+     */
+    static ClusterSnapshot inPresentForm(
+            ClusterSnapshot stored, RuleSet rules, Predicate<Life> rulesChanged, Recipients recipients, Instant now) {
+        RetitledRules titles = new RetitledRules(rules);
         List<Life> open = stored.open().stream()
+                .map(life -> titles.follow(
+                        life, rule -> rulesChanged instanceof ChangedRules history && history.existed(life, rule)))
                 .map(life -> new Life(
                         life.alert(),
                         life.tracking(),
