@@ -74,6 +74,11 @@ final class RuleRoutes {
         if (found == null || !rules.getString("rule_hash").equals(found.remove("rule_hash"))) {
             return rules.putNull("input_search");
         }
+        if (found.remove("warnings") instanceof JsonArray ofAlerts) {
+            rules.put(
+                    "warnings",
+                    rules.getJsonArray("warnings", new JsonArray()).copy().addAll(ofAlerts));
+        }
         JsonObject byRule = (JsonObject) found.remove("by_rule");
         JsonObject none = JsonObject.of("input_state", "none", "inputs", new JsonArray());
         for (Object one : rules.getJsonArray("rules")) {

@@ -37,6 +37,7 @@ public final class DeclaredFactCheck {
         rules.forEach(check::checkDrafts);
         rules.forEach(check::checkJoins);
         rules.forEach(rule -> check.problems.addAll(ChoiceCheck.warnings(rule)));
+        rules.forEach(rule -> check.problems.addAll(FactSubjectCheck.warnings(rule, rules, graph)));
         check.problems.addAll(AlertCircleCheck.problems(rules));
         return check.problems;
     }

@@ -4,6 +4,7 @@ import io.tocsin.bus.Failure;
 import io.tocsin.bus.TelemetryJson;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleAttributes;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ClusterHealth;
@@ -320,12 +321,12 @@ public final class LaneQueries {
                 .put("files", files)
                 .put("rules", json)
                 .put("exceptions", ExceptionJson.rows(rules.exceptions()))
-                .put("warnings", warnings(rules));
+                .put("warnings", warnings(rules.reviewProblems()));
     }
 
     /** What a check says about the rules in force, whether they were loaded at the start or by a reload. */
-    private static JsonArray warnings(RuleSet rules) {
-        return new JsonArray(rules.reviewProblems().stream()
+    static JsonArray warnings(List<RuleProblem> problems) {
+        return new JsonArray(problems.stream()
                 .sorted()
                 .distinct()
                 .map(one -> new JsonObject()

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -26,7 +27,7 @@ public final class RuleInputReport {
     private RuleInputReport() {}
 
     /**
-     * {@code {rule_hash, since, unanswered_members, unsearched_clusters, by_rule}}.
+     * {@code {rule_hash, since, unanswered_members, unsearched_clusters, warnings, by_rule}}.
      *
      * @param answers {@code {member, result}} of each lane, those of this member first
      * @param members all that were asked
@@ -37,6 +38,7 @@ public final class RuleInputReport {
         Set<String> unanswered = new TreeSet<>(members);
         Set<String> unsearched = new TreeSet<>(clusters);
         List<JsonObject> lanes = new ArrayList<>();
+        Map<String, JsonObject> warnings = new TreeMap<>();
         Instant since = null;
         for (JsonObject answer : answers) {
             // a member of an earlier version answers with its rules instead
@@ -47,6 +49,10 @@ public final class RuleInputReport {
                     searched.forEach(unsearched::remove);
                     since = SeriesIndex.later(since, Instant.parse(lane.getString("since")));
                     lanes.add(lane.getJsonObject("by_rule"));
+                    lane.getJsonArray("warnings", new JsonArray()).stream()
+                            .map(JsonObject.class::cast)
+                            .forEach(one ->
+                                    warnings.putIfAbsent(one.getString("file") + ":" + one.getInteger("line"), one));
                 }
             }
         }
@@ -67,6 +73,7 @@ public final class RuleInputReport {
                 .put("since", since == null ? own.getString("since") : since.toString())
                 .put("unanswered_members", listed(unanswered))
                 .put("unsearched_clusters", listed(unsearched))
+                .put("warnings", new JsonArray(List.copyOf(warnings.values())))
                 .put("by_rule", rules);
     }
 

@@ -65,7 +65,9 @@ public final class RuleInputService {
             Snapshot snapshot = snapshot(monitors, now);
             String hash = rules.hash();
             Map<String, String> texts = rules.texts();
-            running = thread.executeBlocking(() -> search(inputs(hash, texts), snapshot), false);
+            JsonArray warnings = LaneQueries.warnings(KeptAlertWarnings.of(monitors, rules));
+            running = thread.executeBlocking(
+                    () -> search(inputs(hash, texts), snapshot).put("warnings", warnings), false);
         }
         return running;
     }
@@ -107,7 +109,7 @@ public final class RuleInputService {
         return texts;
     }
 
-    private static Object search(Inputs inputs, Snapshot snapshot) {
+    private static JsonObject search(Inputs inputs, Snapshot snapshot) {
         Set<String> withTrend = snapshot.withTrend.stream().map(Reading::key).collect(Collectors.toSet());
         InputSearch search = new InputSearch(snapshot.readings, withTrend);
         JsonObject rules = new JsonObject();
