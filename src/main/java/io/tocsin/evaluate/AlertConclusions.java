@@ -245,16 +245,21 @@ public final class AlertConclusions {
 
     /** The steps that rules conclude for an alert, each as a row, in the order of their keys. */
     public List<RowTarget> ruleSteps(String alertId) {
-        return !hasSteps ? List.of() : of(alertId, Escalation.Step.class).entrySet().stream()
-                .filter(one -> !one.getKey().names().isEmpty())
-                .map(one -> RowTarget.of(one.getKey(), one.getValue()))
-                .sorted(Comparator.comparing(RowTarget::key))
-                .toList();
+        return !hasSteps
+                ? List.of()
+                : of(alertId, Escalation.Step.class).entrySet().stream()
+                        .filter(one -> !one.getKey().names().isEmpty())
+                        .map(one -> RowTarget.of(one.getKey(), one.getValue()))
+                        .sorted(Comparator.comparing(RowTarget::key))
+                        .toList();
     }
 
     /** The {@link #targets} of an alert, and then its {@link #ruleSteps}. */
     public List<RowTarget> targetsAndSteps(String alertId) {
-        return hasSteps ? Stream.concat(targets(alertId).stream(), ruleSteps(alertId).stream()).toList() : targets(alertId);
+        return hasSteps
+                ? Stream.concat(targets(alertId).stream(), ruleSteps(alertId).stream())
+                        .toList()
+                : targets(alertId);
     }
 
     /** Whether a rule is one whose routes and escalations rows replace. */
@@ -388,6 +393,7 @@ public final class AlertConclusions {
                                 .thenComparing(Escalation::after)
                                 .thenComparing(Escalation::reason)))
                 .map(Map.Entry::getValue)
+                .or(() -> ruleSteps(alert.id()).stream().map(RowTarget::rule).findFirst())
                 .orElse(null);
     }
 

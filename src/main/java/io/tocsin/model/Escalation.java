@@ -1,10 +1,10 @@
 package io.tocsin.model;
 
-import java.util.Collections;
-import java.util.stream.Stream;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A rule's order for the next escalation level of an alert: if the order still stands {@code after} the present level
@@ -70,7 +70,8 @@ public record Escalation(String alertId, int level, Duration after, List<String>
          * @throws IllegalArgumentException if the text is no duration
          */
         public Step every(String duration) {
-            return new Step(alertId, names, delay, Collections.max(List.of(Text.duration(duration), SHORTEST_INTERVAL)));
+            return new Step(
+                    alertId, names, delay, Collections.max(List.of(Text.duration(duration), SHORTEST_INTERVAL)));
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.tocsin.model;
 
-import java.util.function.BiPredicate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -41,7 +41,9 @@ public record Mentions(Map<String, Instant> messages, Map<ShownAlert, Instant> n
     /** The same without the alerts that meet a condition, which also gets the time of their first mention. */
     public Mentions without(BiPredicate<ShownAlert, Instant> outdated) {
         Map<ShownAlert, Instant> rest = new HashMap<>(named);
-        return rest.entrySet().removeIf(one -> outdated.test(one.getKey(), one.getValue())) ? new Mentions(messages, rest) : this;
+        return rest.entrySet().removeIf(one -> outdated.test(one.getKey(), one.getValue()))
+                ? new Mentions(messages, rest)
+                : this;
     }
 
     /**

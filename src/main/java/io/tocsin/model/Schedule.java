@@ -125,7 +125,17 @@ public record Schedule(
 
     /** Its rows without the steps of rules. */
     public List<Row> tableRows() {
-        return rows.isEmpty() ? rows : rows.stream().filter(row -> !row.isOfRule()).toList();
+        return rows.isEmpty()
+                ? rows
+                : rows.stream().filter(row -> !row.isOfRule()).toList();
+    }
+
+    /** Whether its route has not escalated yet at a level, or only by the steps of rules. */
+    public boolean isAtItsStart(int level) {
+        List<Row> begun =
+                rows.stream().filter(row -> row.doneMillis != Row.NOTHING_DONE).toList();
+        return level == 0
+                || level == ladder.behind && !begun.isEmpty() && begun.stream().allMatch(Row::isOfRule);
     }
 
     /** The row with a key; null if there is none. */
@@ -167,7 +177,8 @@ public record Schedule(
 
     /** The same after a fall of the severity. Its rows go on, and what the fall puts in force counts from then. */
     public Schedule afterFall(Instant now) {
-        return new Schedule(now, rows, escalated, left, tableRows().isEmpty() ? ladder : new Ladder(ladder.behind, now));
+        return new Schedule(
+                now, rows, escalated, left, tableRows().isEmpty() ? ladder : new Ladder(ladder.behind, now));
     }
 
     /** The same after an acknowledgement has ended: each row waits anew for its next step. */

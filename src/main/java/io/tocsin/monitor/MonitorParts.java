@@ -1,6 +1,5 @@
 package io.tocsin.monitor;
 
-import io.tocsin.monitor.escalation.OwnRows;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SessionSettings;
@@ -17,6 +16,7 @@ import io.tocsin.monitor.causes.SilencedNodes;
 import io.tocsin.monitor.causes.SuppressionFinder;
 import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.escalation.EscalationPlanner;
+import io.tocsin.monitor.escalation.OwnRows;
 import io.tocsin.monitor.escalation.PagingReview;
 import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.monitor.evidence.AlertEvidence;
@@ -212,8 +212,8 @@ final class MonitorParts {
                 restored);
 
         // the loop
-        escalator =
-                new AlertEscalator(alerts, shown, delays, escalations, ownRows, paging, affected, outages, guesses, groupAgenda);
+        escalator = new AlertEscalator(
+                alerts, shown, delays, escalations, ownRows, paging, affected, outages, guesses, groupAgenda);
         suppressor = new AlertSuppressor(alerts, view, shown, suppressions, expiry, flapping, escalator, notifications);
         assessor = new AlertAssessor(
                 alerts, session, evidence, new AlertLabels(view, ofSession.topology()), shown, delays, suppressor);

@@ -1,20 +1,11 @@
 package io.tocsin.scenario;
 
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.routes.FallbackWarning;
 import io.tocsin.evaluate.stuck.WorkTracker;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Escalation;
@@ -27,9 +18,17 @@ import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.oncall.Recipients;
-import io.tocsin.evaluate.routes.FallbackWarning;
-
+import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Plays an alert for each escalation rule of a site, and warns of the names that it never reaches because another rule comes first. All
@@ -60,16 +59,24 @@ public final class DisplacedSteps {
         this.simulator = simulator;
     }
 
-    /** Whether a rule escalates, and is not a default one. Without such a rule, nothing is played. */
-    public static boolean concern(RuleInfo rule) {
-        return rule.text().contains("Escalation") && !rule.text().contains("@fallback") && RightSide.of(rule.text()).escalates();
+    /** Whether a rule of the site escalates in a way that depends on the level. Without such a rule, nothing is played. */
+    public static boolean mayCompete(RuleInfo rule) {
+        return concern(rule)
+                && (rule.text().contains("level") || RightSide.of(rule.text()).first("new Escalation") != null);
+    }
+
+    private static boolean concern(RuleInfo rule) {
+        return rule.text().contains("Escalation")
+                && !rule.text().contains("@fallback")
+                && RightSide.of(rule.text()).escalates();
     }
 
     /** The warnings, each at the site's rule that has to change. Blocks. */
     public static List<RuleProblem> warnings(RuleSet rules, CaseThreads threads) {
         Map<String, RuleProblem> byPlace = new TreeMap<>();
         Set<List<Object>> played = new HashSet<>();
-        for (RuleInfo rule : rules.rules().stream().filter(DisplacedSteps::concern).toList()) {
+        for (RuleInfo rule :
+                rules.rules().stream().filter(DisplacedSteps::mayCompete).toList()) {
             SampleAlerts samples = new SampleAlerts(rules, rule);
             try {
                 for (Finding sample : samples.findings()) {
@@ -78,8 +85,13 @@ public final class DisplacedSteps {
                                 .forEach(one -> byPlace.putIfAbsent(one.file() + ":" + one.line(), one));
                     }
                 }
-            } catch (CaseThreads.StuckException | IllegalArgumentException fault) {
-                byPlace.put(rule.ref().place(), warning(rule.ref(), "this escalation was not tried: " + fault.getMessage(), "try it with ./tocsin route test"));
+            } catch (CaseThreads.StuckException | RuntimeException fault) {
+                byPlace.put(
+                        rule.ref().place(),
+                        warning(
+                                rule.ref(),
+                                "this escalation was not tried: " + fault.getMessage(),
+                                "try it with ./tocsin route test"));
             }
         }
         return List.copyOf(byPlace.values());
@@ -91,7 +103,8 @@ public final class DisplacedSteps {
         rules.routes().rows().forEach(row -> receivers.addAll(row.target().names()));
         receivers.add(FallbackWarning.ROTA + Recipients.NEXT);
         try (ClusterSimulator simulator = new ClusterSimulator(rules.withoutExceptions())) {
-            SessionSettings session = new SessionSettings(cluster, null, FOLLOWED_FOR, FOLLOWED_FOR, new SeriesLimit(1), ZoneOffset.UTC);
+            SessionSettings session =
+                    new SessionSettings(cluster, null, FOLLOWED_FOR, FOLLOWED_FOR, new SeriesLimit(1), ZoneOffset.UTC);
             simulator.open(new MonitorSettings(session, receivers), START);
             simulator.monitor().assume(new Standing(sample, ASSUMED, List.of(), 0), START);
             DisplacedSteps trial = new DisplacedSteps(rules, simulator);
@@ -111,12 +124,17 @@ public final class DisplacedSteps {
             simulator.commit();
             Alert alert = monitor.registry().life(alertId).alert();
             Map<String, Planned> after = new TreeMap<>();
-            monitor.routing().nextEscalations(alertId, monitor.now())
-                    .forEach((next, rule) -> after.putIfAbsent(rule, new Planned(next.to(), alert.levelSince().plus(next.after()))));
+            monitor.routing()
+                    .nextEscalations(alertId, monitor.now())
+                    .forEach((next, rule) -> after.putIfAbsent(
+                            rule, new Planned(next.to(), alert.levelSince().plus(next.after()))));
             compare(before, after, monitor.registry().lastEscalations(alertId));
             before = after;
             Instant next = alert.nextEscalationAt();
-            if (next == null || !next.isAfter(monitor.now()) || next.isAfter(START.plus(FOLLOWED_FOR)) || alert.level() >= MOST_LEVELS) {
+            if (next == null
+                    || !next.isAfter(monitor.now())
+                    || next.isAfter(START.plus(FOLLOWED_FOR))
+                    || alert.level() >= MOST_LEVELS) {
                 return;
             }
             monitor.advance(next);
@@ -127,7 +145,8 @@ public final class DisplacedSteps {
         taken.keySet().forEach(one -> reached.addAll(one.to()));
         before.forEach((rule, planned) -> {
             if (!taken.isEmpty() && !taken.containsValue(rule) && !planned.equals(after.get(rule))) {
-                losses.putIfAbsent(rule, new Loss(planned.names, taken.values().iterator().next()));
+                losses.putIfAbsent(
+                        rule, new Loss(planned.names, taken.values().iterator().next()));
             }
         });
     }
@@ -138,22 +157,32 @@ public final class DisplacedSteps {
         losses.forEach((rule, loss) -> {
             boolean isOwn = isOwn(rule);
             String blamed = isOwn ? rule : loss.by;
-            List<String> names = loss.names.stream().filter(name -> !reached.contains(name)).toList();
+            List<String> names =
+                    loss.names.stream().filter(name -> !reached.contains(name)).toList();
             if (!names.isEmpty() && isOwn(blamed) && !rules.isRouteRow(rules.rule(rule))) {
                 unreached.computeIfAbsent(blamed, any -> new LinkedHashSet<>()).addAll(names);
-                reasons.putIfAbsent(blamed, isOwn ? rules.ref(loss.by).place() + " takes the next level before this rule does"
-                        : "this rule takes the next level before " + rules.ref(rule).place() + " does");
+                reasons.putIfAbsent(
+                        blamed,
+                        isOwn
+                                ? rules.ref(loss.by).place() + " takes the next level before this rule does"
+                                : "this rule takes the next level before "
+                                        + rules.ref(rule).place() + " does");
             }
         });
         return unreached.entrySet().stream()
-                .map(one -> warning(rules.ref(one.getKey()),
-                        "an alert of severity " + sample.severity().wire() + " never escalates to " + Text.clean(String.join(", ", one.getValue())) + ", as " + reasons.get(one.getKey()),
-                        "conclude Escalation.step($a).to(\"NAME\").after(\"10m\"), which keeps its own time, and leave out any condition on level"))
+                .map(
+                        one -> warning(
+                                rules.ref(one.getKey()),
+                                "an alert of severity " + sample.severity().wire() + " never escalates to "
+                                        + Text.clean(String.join(", ", one.getValue())) + ", as "
+                                        + reasons.get(one.getKey()),
+                                "conclude Escalation.step($a).to(\"NAME\").after(\"10m\"), which keeps its own time, and leave out any condition on level"))
                 .toList();
     }
 
     private boolean isOwn(String rule) {
-        return concern(rules.rule(rule)) && !simulator.monitor().session().concluded().isFallback(rule);
+        return concern(rules.rule(rule))
+                && !simulator.monitor().session().concluded().isFallback(rule);
     }
 
     private static RuleProblem warning(RuleRef rule, String what, String hint) {

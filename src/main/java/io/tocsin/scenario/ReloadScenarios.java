@@ -81,7 +81,7 @@ public final class ReloadScenarios {
                 .map(RuleProblem::asWarning)
                 .collect(Collectors.toCollection(ArrayList::new));
         problems.addAll(tree.problems());
-        problems.addAll(DisplacedSteps.warnings(rules, threads));
+
         List<Case> cases = new ArrayList<>();
         int skipped = 0;
         List<String> names = tree.files().keySet().stream()
@@ -108,6 +108,9 @@ public final class ReloadScenarios {
             } catch (ScenarioFault fault) {
                 fault.problems().forEach(problem -> problems.add(renamed(name, problem)));
             }
+        }
+        if (!giveWay.getAsBoolean()) {
+            problems.addAll(DisplacedSteps.warnings(rules, threads));
         }
         return new Result(List.copyOf(problems), List.copyOf(cases), skipped);
     }

@@ -1,17 +1,16 @@
 package io.tocsin.scenario;
 
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Head;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Severity;
-
+import java.util.List;
+import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Guesses from the text of a rule which alerts it matches. A wrong guess does no harm, as the rule then concludes nothing about the sample.
@@ -22,7 +21,8 @@ record SampleAlerts(RuleSet rules, RuleInfo rule) {
     /** From {@code == "db"}, {@code in ("db", …)} or {@code .startsWith("db")}, the text. */
     private static final String IS = "\\s*+(?:==|in|matches|contains|str\\[\\w++]|\\.\\w++)[\\s(]*+\"([^\"]*+)\"";
 
-    private static final Pattern LABEL = Pattern.compile("\\blabels?(?:\\.get)?[(\\[](?:this,)?\\s*+\"(\\w++)\"[)\\]]" + IS);
+    private static final Pattern LABEL =
+            Pattern.compile("\\blabels?(?:\\.get)?[(\\[](?:this,)?\\s*+\"(\\w++)\"[)\\]]" + IS);
 
     String cluster() {
         return value("cluster", Head.DEFAULT_CLUSTER);
@@ -36,7 +36,9 @@ record SampleAlerts(RuleSet rules, RuleInfo rule) {
             labelled = labelled.label(label.group(1), example(label.group(2)));
         }
         Finding finding = labelled;
-        return severities(type).map(severity -> finding.severity(severity, "a sample")).toList();
+        return severities(type)
+                .map(severity -> finding.severity(severity, "a sample"))
+                .toList();
     }
 
     private Stream<Severity> severities(String type) {
@@ -47,11 +49,14 @@ record SampleAlerts(RuleSet rules, RuleInfo rule) {
                 .map(RightSide::severity)
                 .toList();
         boolean isKnown = !raised.isEmpty() && raised.stream().allMatch(Objects::nonNull);
-        return Stream.of(Severity.CRITICAL, Severity.WARNING, Severity.INFO).filter(one -> !isKnown || raised.contains(one));
+        return Stream.of(Severity.CRITICAL, Severity.WARNING, Severity.INFO)
+                .filter(one -> !isKnown || raised.contains(one));
     }
 
     private String value(String field, String otherwise) {
-        return Pattern.compile("(?<![\\w!])" + field + "(?:\\(\\))?" + IS).matcher(rule.text()).results()
+        return Pattern.compile("(?<![\\w!])" + field + "(?:\\(\\))?" + IS)
+                .matcher(rule.text())
+                .results()
                 .map(found -> example(found.group(1)))
                 .filter(text -> !text.isEmpty())
                 .findFirst()

@@ -1,12 +1,12 @@
 package io.tocsin.monitor;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tocsin.evaluate.RuleSet;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.tocsin.evaluate.RuleSet;
 import org.junit.jupiter.api.Test;
 
 /** A rule adds a step, which keeps its own time and replaces nothing. The label {@code team} of an alert chooses the rule. */
@@ -29,6 +29,12 @@ class RuleStepsTest extends SchedulesFixture {
             rule "it waits for a level"
             when $a : Alert(label(this, "team") == "level", level >= 1)
             then insertLogical(Escalation.step($a).to("dba").after("10m")); end
+            rule "a ladder of the site"
+            when $a : Alert(node == "own", level == 0)
+            then insertLogical(new Escalation($a.id(), 1, minutes(10), List.of("boss"), "late")); end
+            rule "it backs off"
+            when $a : Alert(label(this, "team") == "computed")
+            then insertLogical(Escalation.step($a).to("dba").every(($a.level() + 2) + "m")); end
             rule "it is hasty"
             when $a : Alert(label(this, "team") == "hasty")
             then insertLogical(Escalation.step($a).to("dba", "unknown").every("1s")); end
@@ -60,7 +66,9 @@ class RuleStepsTest extends SchedulesFixture {
     }
 
     private List<String> sentTo(String receivers, double until) {
-        return sent(until).stream().filter(one -> one.split(" ")[1].matches(receivers)).toList();
+        return sent(until).stream()
+                .filter(one -> one.split(" ")[1].matches(receivers))
+                .toList();
     }
 
     @Test
@@ -68,17 +76,31 @@ class RuleStepsTest extends SchedulesFixture {
         fire(NO_ROW, "db");
         fixture.restart(at(12));
 
-        assertThat(sentTo("dba|manager", 44)).containsExactly(
-                "10 dba ESCALATED app", "15 manager ESCALATED app", "30 manager ESCALATED app", "40 dba ESCALATED app");
+        assertThat(sentTo("dba|manager", 44))
+                .containsExactly(
+                        "10 dba ESCALATED app",
+                        "15 manager ESCALATED app",
+                        "30 manager ESCALATED app",
+                        "40 dba ESCALATED app");
     }
 
     @Test
     void reminderChangesNothingForAnybodyElse() {
         fire(NO_ROW, "reminded");
 
-        assertThat(sent(16)).containsExactly("0 slack FIRED app", "3 chat ESCALATED app", "5 oncall ESCALATED app", "5 slack ESCALATED app",
-                "6 chat ESCALATED app", "9 chat ESCALATED app", "12 chat ESCALATED app", "15 chat ESCALATED app", "15 manager ESCALATED app",
-                "15 oncall ESCALATED app", "15 slack ESCALATED app");
+        assertThat(sent(16))
+                .containsExactly(
+                        "0 slack FIRED app",
+                        "3 chat ESCALATED app",
+                        "5 oncall ESCALATED app",
+                        "5 slack ESCALATED app",
+                        "6 chat ESCALATED app",
+                        "9 chat ESCALATED app",
+                        "12 chat ESCALATED app",
+                        "15 chat ESCALATED app",
+                        "15 manager ESCALATED app",
+                        "15 oncall ESCALATED app",
+                        "15 slack ESCALATED app");
     }
 
     @Test
@@ -86,6 +108,33 @@ class RuleStepsTest extends SchedulesFixture {
         fire(HEAD + "team=twice,chat,never\n", "twice");
 
         assertThat(sent(20)).containsExactly("0 chat FIRED app", "10 dba ESCALATED app");
+    }
+
+    @Test
+    void stepUsesUpNoLevelOfTheLadderOfASite() {
+        start(HEAD + "team=reminded,chat,never\n", "dba", "chat");
+        put(0, "app", "own", "reminded", CRITICAL);
+
+        assertThat(sentTo("boss", 20)).containsExactly("10 boss ESCALATED app");
+    }
+
+    @Test
+    void timesThatDependOnTheLevelMakeNoLoop() {
+        fire(HEAD + "team=computed,chat,boss after 1h\n", "computed");
+
+        assertThat(sentTo("dba", 2)).containsExactly("0 dba FIRED app");
+        assertThat(fixture.alert("app").level()).isEqualTo(1);
+    }
+
+    @Test
+    void lateStepUnderACauseIsNeitherDelayedNorRepeated() {
+        fire(NO_ROW, "late");
+        put(0, "server", "n1", "ops", CRITICAL);
+        put(20, "load", "n1", "late", -1);
+        put(21, "load", "n1", "late", 0);
+        put(50, "load", "n1", "late", -1);
+
+        assertThat(sentTo("dba", 70)).containsExactly("20 dba FIRED server");
     }
 
     @Test
@@ -116,7 +165,12 @@ class RuleStepsTest extends SchedulesFixture {
         put(20, "app", "n1", "db", CRITICAL);
         ack(35, "app", "ann", null, Duration.ofMinutes(10));
 
-        assertThat(sentTo("dba", 80)).containsExactly("30 dba ESCALATED app", "35 dba ACKNOWLEDGED app", "45 dba ACK_EXPIRED app", "75 dba ESCALATED app");
+        assertThat(sentTo("dba", 80))
+                .containsExactly(
+                        "30 dba ESCALATED app",
+                        "35 dba ACKNOWLEDGED app",
+                        "45 dba ACK_EXPIRED app",
+                        "75 dba ESCALATED app");
     }
 
     @Test
@@ -133,7 +187,8 @@ class RuleStepsTest extends SchedulesFixture {
         start(NO_ROW, "dba", "chat");
         put(0, "slow", "n1", "hasty", CRITICAL);
 
-        assertThat(sentTo("dba|unknown", 3.5)).containsExactly("1 dba FIRED slow", "2 dba ESCALATED slow", "3 dba ESCALATED slow");
+        assertThat(sentTo("dba|unknown", 3.5))
+                .containsExactly("1 dba FIRED slow", "2 dba ESCALATED slow", "3 dba ESCALATED slow");
     }
 
     @Test

@@ -109,17 +109,18 @@ final class Acknowledgements {
                     .flatMap(one -> manual.standing(one, then).possibleRoutes().stream())
                     .flatMap(route -> route.names().stream())
                     .collect(Collectors.toSet());
-            return manual.standing(alert, then).routes().stream().allMatch(route -> StepRules.haveAdded(route) || people.containsAll(route.names()));
+            return manual.standing(alert, then).routes().stream()
+                    .allMatch(route -> StepRules.haveAdded(route) || people.containsAll(route.names()));
         });
     }
 
     /** A cause with the default routing pauses while the teams of all its critical consequences have acknowledged, or wait for a delay. */
     boolean mayBePaused(History cause, int at) {
         return manual.transcript.acknowledgements.stream()
-                        .anyMatch(
-                                ack -> (ack.span().contains(at) || ack.span().from() == at) && answered(ack).contains(cause))
+                        .anyMatch(ack -> (ack.span().contains(at) || ack.span().from() == at)
+                                && answered(ack).contains(cause))
                 && manual.standing(cause, at).routes().stream()
-                        .allMatch(route -> route.receivers().contains("slack"))
+                        .allMatch(route -> route.receivers().contains("slack") || StepRules.haveAdded(route))
                 && manual.withConsequences(cause, at).stream()
                         .filter(other -> other != cause && other.isCritical(at) && wasNamed(other, cause, at))
                         // a server that pages by itself is no consequence

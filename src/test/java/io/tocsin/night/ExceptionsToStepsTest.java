@@ -70,7 +70,7 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
         row("shop", "shop-chat", step("db-lead", 600, 0));
         die(600, 900, "n1");
         events.add(new Event.SteadyScrapes(ALL_NIGHT, 30));
- fires(700, 850, "AppDown", "shop");
+        fires(700, 850, "AppDown", "shop");
         fires(1200, 1500, "AppDown", "shop");
         fires(1600, END, "AppDown", "shop");
         assertFinds("a returning problem misses a step", later(90, to(LEAD)));

@@ -259,17 +259,22 @@ final class Manual {
 
     /** Whether the failure or the silence of a node would not be silenced, and has a route with a name. */
     boolean lossMayNotify(String node, int at) {
- boolean hasStep = StepRules.areIn(night) && !isSilenced(node, at) && labelsOf(node, at).stream().anyMatch(labels -> !StepRules.routes(labels).isEmpty());
- return hasStep || Stream.of(
-                        named("node_failure", node, "critical", labelsOf(node, at)),
-                        named("node_silent", node, "warning", labelsOf(node, at)))
-                .filter(sets -> !areSilenced(sets, at))
-                .flatMap(List::stream)
-                .map(labels -> rows(labels, at))
-                .anyMatch(rows -> daysOff.leaveToShippedSteps(rows)
-                        || rows.stream()
-                                .anyMatch(row -> !row.receivers().isEmpty()
-                                        || row.steps() != null && !row.steps().isEmpty()));
+        boolean hasStep = StepRules.areIn(night)
+                && !isSilenced(node, at)
+                && labelsOf(node, at).stream()
+                        .anyMatch(labels -> !StepRules.routes(labels).isEmpty());
+        return hasStep
+                || Stream.of(
+                                named("node_failure", node, "critical", labelsOf(node, at)),
+                                named("node_silent", node, "warning", labelsOf(node, at)))
+                        .filter(sets -> !areSilenced(sets, at))
+                        .flatMap(List::stream)
+                        .map(labels -> rows(labels, at))
+                        .anyMatch(rows -> daysOff.leaveToShippedSteps(rows)
+                                || rows.stream()
+                                        .anyMatch(row -> !row.receivers().isEmpty()
+                                                || row.steps() != null
+                                                        && !row.steps().isEmpty()));
     }
 
     /** The nodes that are lost while an outage is open, each within two minutes of four others. */
@@ -433,9 +438,10 @@ final class Manual {
                 routes.add(new Route(hours, row.receivers(), steps, asShipped, row.groupWait(), row.delay()));
             }
             if (critical && StepRules.areIn(night)) {
- routes.addAll(StepRules.routes(labels));
-}
- if (rows.isEmpty()) { List<String> paged =
+                routes.addAll(StepRules.routes(labels));
+            }
+            if (rows.isEmpty()) {
+                List<String> paged =
                         daysOff.newDefaults ? List.of("slack", "pagerduty", "oncall") : List.of("slack", "pagerduty");
                 List<String> receivers = critical ? paged : List.of("slack");
                 routes.add(new Route(null, receivers, shipped, true, Row.DEFAULT_GROUP_WAIT, 0));

@@ -172,8 +172,12 @@ final class NobodyElseIsNotified implements Invariant {
     /** A leader takes the steps that rules add to the alerts which follow it. */
     private static void addStepsOfFollowers(Manual manual, Message call, int at, List<Reason> reasons) {
         for (History other : manual.transcript.alerts.values()) {
-            if (other.isOpen(at) && manual.mayShareAFault(call.alert(), other) && manual.transcript.speaker(other, at) == call.alert()) {
-                manual.standing(other, at).possibleRoutes().stream().filter(StepRules::haveAdded).forEach(route -> addReasons(manual, call, other, route, reasons));
+            if (other.isOpen(at)
+                    && manual.mayShareAFault(call.alert(), other)
+                    && manual.transcript.speaker(other, at) == call.alert()) {
+                manual.standing(other, at).possibleRoutes().stream()
+                        .filter(StepRules::haveAdded)
+                        .forEach(route -> addReasons(manual, call, other, route, reasons));
             }
         }
     }

@@ -130,9 +130,14 @@ final class PreferencesHold implements Invariant {
                                     || manual.leadsTo(name, Installation.phone(person), message.decidedAt() - 1)
                                     || name.equals(Manual.NEXT)
                                             && manual.members("oncall").contains(person))) {
-                        return true; } } }
+                        return true;
+                    }
+                }
+            }
             // a leader takes the steps of its critical followers
-            return StepRules.areIn(manual.night) && NobodyElseIsNotified.reasons(manual, message).stream().anyMatch(reason -> StepRules.haveAdded(reason.route()));
+            return StepRules.areIn(manual.night)
+                    && NobodyElseIsNotified.reasons(manual, message).stream()
+                            .anyMatch(reason -> StepRules.haveAdded(reason.route()));
         }
 
         private Set<String> namesSoFar(History alert, int until) {

@@ -2,8 +2,8 @@ package io.tocsin.night;
 
 import static io.tocsin.night.ThreePromises.PATIENCE;
 
-import io.tocsin.model.Suppression;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Suppression;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
@@ -179,7 +179,8 @@ final class ReturningProblemsEscalate implements Invariant {
         private boolean hasOnlyBeenAConsequence(int at) {
             return episode.stream()
                     .filter(one -> one.firedAt <= at)
-                    .allMatch(one -> Suppression.isConsequence(one.at(one.firedAt)) && calls.stream().noneMatch(call -> call.alert() == one));
+                    .allMatch(one -> Suppression.isConsequence(one.at(one.firedAt))
+                            && calls.stream().noneMatch(call -> call.alert() == one));
         }
 
         /** When a cause releases another critical alert of the same team, which then calls that team for itself. */

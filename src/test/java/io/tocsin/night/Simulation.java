@@ -1,14 +1,14 @@
 package io.tocsin.night;
-import java.util.TreeMap;
 
-import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.Releases;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleProblems;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Plays and judges nights, each under the rules that it names, which stay loaded until it is closed. Any number of threads may use it. */
 final class Simulation implements AutoCloseable {
@@ -22,12 +22,16 @@ final class Simulation implements AutoCloseable {
                 .map(one -> Releases.rules(one.release()))
                 .findFirst()
                 .orElse(Path.of("rules"));
-        return loaded.computeIfAbsent(new Choice(folder, night.repeatsAlerts(), StepRules.areIn(night)), Simulation::load);
+        return loaded.computeIfAbsent(
+                new Choice(folder, night.repeatsAlerts(), StepRules.areIn(night)), Simulation::load);
     }
 
     private static RuleSet load(Choice choice) {
         try {
-            Map<String, String> texts = new TreeMap<>(choice.withSiteRules ? SiteRules.texts(choice.folder) : RuleFolder.read(choice.folder, false).texts());
+            Map<String, String> texts = new TreeMap<>(
+                    choice.withSiteRules
+                            ? SiteRules.texts(choice.folder)
+                            : RuleFolder.read(choice.folder, false).texts());
             if (choice.withSteps) {
                 texts.put("site/steps.drl", StepRules.drl());
             }

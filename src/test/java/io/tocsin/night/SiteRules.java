@@ -1,8 +1,6 @@
 package io.tocsin.night;
 
-import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleFolder;
-import io.tocsin.evaluate.parse.RuleProblems;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -72,9 +72,11 @@ final class SomebodyIsReached implements Invariant {
                     .flatMap(one -> one.shippedSteps() ? one.receivers().stream() : one.names().stream())
                     .flatMap(one -> manual.members(one).stream())
                     .allMatch(other -> manual.isUnreachable(other, soon));
-            Stream<Violation> fallback = noOne && !StepRules.haveAdded(route) && (!route.shippedSteps() || route.receivers().contains(name))
-                            ? expect("the default routing does not apply", "slack", soon, tried(alert, "slack"))
-                            : Stream.empty();
+            Stream<Violation> fallback = noOne
+                            && !StepRules.haveAdded(route)
+                            && (!route.shippedSteps() || route.receivers().contains(name))
+                    ? expect("the default routing does not apply", "slack", soon, tried(alert, "slack"))
+                    : Stream.empty();
             return Stream.of(next, told, fallback).flatMap(one -> one);
         }
 

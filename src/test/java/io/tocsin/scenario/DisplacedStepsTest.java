@@ -1,15 +1,15 @@
 package io.tocsin.scenario;
-import java.util.List;
 
-import java.time.Duration;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.cli.run.check.RuleCheck;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblem;
-import io.tocsin.cli.run.check.RuleCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +35,9 @@ class DisplacedStepsTest {
 
     private static List<String> lines(Stream<RuleProblem> problems) {
         return problems.filter(one -> !(one.file() + one.what()).contains("scenario"))
-                .map(one -> one.file() + (one.warning() ? " warning: " : " error: ") + one.what().replaceAll("\\.drl:\\d+", ".drl"))
+                .map(one -> one.file()
+                        + (one.warning() ? " warning: " : " error: ")
+                        + one.what().replaceAll("\\.drl:\\d+", ".drl"))
                 .sorted()
                 .toList();
     }
@@ -43,12 +45,21 @@ class DisplacedStepsTest {
     @Test
     void bothWarnOfEachStepThatCannotHappenAndOfNoOther() throws Exception {
         Files.copy(Path.of("rules/escalation", LADDER), folder.resolve(LADDER));
-        write("acked", "state == AlertState.ACKNOWLEDGED", "new Escalation($a.id(), $a.level() + 1, hours(1), List.of(\"manager\"), \"slow\")");
-        write("dba", "level == 0, label(this, \"team\") == \"db\"", "new Escalation($a.id(), 1, minutes(10), List.of(\"dba\"), \"late\")");
+        write(
+                "acked",
+                "state == AlertState.ACKNOWLEDGED",
+                "new Escalation($a.id(), $a.level() + 1, hours(1), List.of(\"manager\"), \"slow\")");
+        write(
+                "dba",
+                "level == 0, label(this, \"team\") == \"db\"",
+                "new Escalation($a.id(), 1, minutes(10), List.of(\"dba\"), \"late\")");
         write("hasty", "!stale", "Escalation.step($a).to(\"chat\").every(\"1s\")");
         write("level", "level == 0", "Escalation.step($a).to(\"dba\").after(\"10m\")");
         write("nameless", "!stale", "Escalation.step($a).after(\"10m\")");
-        write("reminder", "!stale", "new Escalation($a.id(), $a.level() + 1, minutes(3), List.of(\"chat\"), \"again\")");
+        write(
+                "reminder",
+                "!stale",
+                "new Escalation($a.id(), $a.level() + 1, minutes(3), List.of(\"chat\"), \"again\")");
         write("sooner", "level == 0", "new Escalation($a.id(), 1, minutes(2), List.of(\"oncall\"), \"soon\")");
         write("step", "!stale", "Escalation.step($a).to(\"dba\").after(\"10m\").every(\"3m\")");
         String never = " warning: an alert of severity critical never escalates to ";
@@ -58,13 +69,17 @@ class DisplacedStepsTest {
                 "hasty.drl warning: every 1s is too often, so the step is repeated every minute",
                 "level.drl" + never + "dba, as " + LADDER + " takes the next level before this rule does",
                 "nameless.drl warning: this step notifies nobody",
-                "reminder.drl" + never + "oncall, oncall/next, manager, as this rule takes the next level before " + LADDER + " does");
+                "reminder.drl" + never + "oncall, oncall/next, manager, as this rule takes the next level before "
+                        + LADDER + " does");
 
         assertThat(lines(RuleCheck.check(folder, false).problems().stream())).isEqualTo(expected);
         try (RuleSet rules = RuleSet.load(folder)) {
             Duration limit = Duration.ofMinutes(5);
-            List<RuleProblem> played = new ReloadScenarios(limit, new CaseThreads(limit)).run(rules, folder, files -> files, () -> false).problems();
-            assertThat(lines(Stream.concat(played.stream(), rules.reviewProblems().stream()))).isEqualTo(expected);
+            List<RuleProblem> played = new ReloadScenarios(limit, new CaseThreads(limit))
+                    .run(rules, folder, files -> files, () -> false)
+                    .problems();
+            assertThat(lines(Stream.concat(played.stream(), rules.reviewProblems().stream())))
+                    .isEqualTo(expected);
         }
     }
 }

@@ -233,8 +233,10 @@ public final class WhyNotCommand extends RemoteCommand {
                     Json.text(result, "severity") + " " + Json.text(result, "alert_type") + " \""
                             + Json.text(result, "message") + "\"" + hold(result);
                 case "escalation" ->
-                    (result.has("level") ? "escalation level " + Json.text(result, "level") : "an escalation step") + " to "
-                            + String.join(", ", Json.texts(result.path("to"))) + " after " + Json.text(result, "after") + (result.hasNonNull("every") ? " every " + Json.text(result, "every") : "");
+                    (result.has("level") ? "escalation level " + Json.text(result, "level") : "an escalation step")
+                            + " to " + String.join(", ", Json.texts(result.path("to"))) + " after "
+                            + Json.text(result, "after")
+                            + (result.hasNonNull("every") ? " every " + Json.text(result, "every") : "");
                 case "consequence" -> "a consequence of " + Json.text(result, "cause");
                 case "recovery" -> "recovery action " + Json.text(result, "action");
                 case "flap_detection" ->

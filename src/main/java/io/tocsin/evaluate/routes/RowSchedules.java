@@ -57,7 +57,8 @@ public final class RowSchedules {
             List<RowTarget> targets,
             boolean normal,
             Instant now) {
-        Schedule after = RuleSteps.follow(before, targets, (schedule, rows) -> withRows(schedule, escalatedTo, alert, rows, normal, now), now);
+        Schedule after = RuleSteps.follow(
+                before, targets, (schedule, rows) -> withRows(schedule, escalatedTo, alert, rows, normal, now), now);
         return normal ? after : after.afterDelays(now);
     }
 
@@ -125,12 +126,6 @@ public final class RowSchedules {
         if (delayed && (normal || since.isAfter(now))) {
             return new Schedule.Row(key, target.names(), since, Schedule.Row.NOTHING_DONE, Set.of(), true);
         }
-        return countingFrom(since, target, schedule, now);
-    }
-
-    /** A new row. Those of its steps that are overdue leave out the names to which another row or rule has escalated meanwhile. */
-    static Schedule.Row countingFrom(Instant since, RowTarget target, Schedule schedule, Instant now) {
-        String key = target.key();
         long overdue = Duration.between(since, now).toMillis() - 1;
         Set<String> names = new HashSet<>();
         target.steps().stream()

@@ -1,7 +1,7 @@
 package io.tocsin.evaluate.routes;
 
-import io.tocsin.model.Schedule;
 import io.tocsin.model.Escalation;
+import io.tocsin.model.Schedule;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +26,8 @@ public record RowTarget(
         List<String> groupBy,
         List<EscalationStep> escalation,
         Duration delay,
-        boolean heartbeat, boolean ofRule) {
+        boolean heartbeat,
+        boolean ofRule) {
     public RowTarget {
         receivers = List.copyOf(receivers);
         groupBy = List.copyOf(groupBy);
@@ -34,8 +35,14 @@ public record RowTarget(
     }
 
     /** A row of a table. */
-    public RowTarget(String rule, List<String> receivers, Duration groupWait, List<String> groupBy, List<EscalationStep> escalation,
-            Duration delay, boolean heartbeat) {
+    public RowTarget(
+            String rule,
+            List<String> receivers,
+            Duration groupWait,
+            List<String> groupBy,
+            List<EscalationStep> escalation,
+            Duration delay,
+            boolean heartbeat) {
         this(rule, receivers, groupWait, groupBy, escalation, delay, heartbeat, false);
     }
 
@@ -76,7 +83,8 @@ public record RowTarget(
 
     /** Whom it notifies and when, as text; equal for rows that differ only in their place, their alerts or their groups. Stored. */
     public String key() {
-        StringBuilder key = new StringBuilder(ofRule ? Schedule.Row.OF_RULE : String.join(" ", receivers)).append(escalation == null ? "" : ":");
+        StringBuilder key = new StringBuilder(ofRule ? Schedule.Row.OF_RULE : String.join(" ", receivers))
+                .append(escalation == null ? "" : ":");
         for (EscalationStep step : steps()) {
             key.append(String.join(" ", step.to()))
                     .append(',')

@@ -1,13 +1,15 @@
 package io.tocsin.evaluate.routes;
 
+import io.tocsin.model.Schedule;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import io.tocsin.model.Schedule;
 import java.util.function.BiFunction;
 
 /**
@@ -24,20 +26,31 @@ final class RuleSteps {
      *
      * @param ofTables does the same for the rows of tables alone
      */
-    static Schedule follow(Schedule before, List<RowTarget> targets, BiFunction<Schedule, List<RowTarget>, Schedule> ofTables, Instant now) {
-        if (targets.stream().noneMatch(RowTarget::ofRule) && before.rows().stream().noneMatch(Schedule.Row::isOfRule)) {
+    static Schedule follow(
+            Schedule before,
+            List<RowTarget> targets,
+            BiFunction<Schedule, List<RowTarget>, Schedule> ofTables,
+            Instant now) {
+        if (targets.stream().noneMatch(RowTarget::ofRule)
+                && before.rows().stream().noneMatch(Schedule.Row::isOfRule)) {
             return ofTables.apply(before, targets);
         }
-        Schedule tables = ofTables.apply(before.withRows(before.tableRows()), targets.stream().filter(one -> !one.ofRule()).toList());
+        Schedule tables = ofTables.apply(
+                before.withRows(before.tableRows()),
+                targets.stream().filter(one -> !one.ofRule()).toList());
         Map<String, Schedule.Row> steps = new TreeMap<>();
         targets.stream().filter(RowTarget::ofRule).forEach(step -> steps.put(step.key(), concluded(step, before, now)));
-        List<Schedule.Row> withdrawn = before.rows().stream().filter(row -> row.isOfRule() && !steps.containsKey(row.key())).toList();
+        List<Schedule.Row> withdrawn = before.rows().stream()
+                .filter(row -> row.isOfRule() && !steps.containsKey(row.key()))
+                .toList();
 
         List<Schedule.Row> rows = new ArrayList<>(tables.rows());
         rows.addAll(steps.values());
         withdrawn.stream().limit(MOST_WITHDRAWN).forEach(row -> rows.add(named(row, Set.of())));
         Map<String, Instant> left = new HashMap<>(tables.left());
-        withdrawn.forEach(row -> row.names().forEach(name -> left.putIfAbsent(name, now)));
+        withdrawn.stream()
+                .filter(row -> row.doneMillis() != Schedule.Row.NOTHING_DONE)
+                .forEach(row -> row.names().forEach(name -> left.putIfAbsent(name, now)));
         rows.forEach(row -> left.keySet().removeAll(row.names()));
         Schedule after = new Schedule(tables.origin(), rows, tables.escalated(), left, tables.ladder(), tables.rise());
         return after.equals(before) ? before : after;
@@ -46,11 +59,33 @@ final class RuleSteps {
     private static Schedule.Row concluded(RowTarget step, Schedule schedule, Instant now) {
         Schedule.Row known = schedule.row(step.key());
         if (known == null) {
-            return RowSchedules.countingFrom(schedule.origin(), step, schedule, now);
+            return begin(step, schedule, now);
         }
         // a step for warnings that a fall brings back counts from that fall
-        boolean begins = known.names().isEmpty() && known.doneMillis() == Schedule.Row.NOTHING_DONE && known.since().isBefore(schedule.origin());
-        return begins ? RowSchedules.countingFrom(schedule.origin(), step, schedule, now) : named(known, step.names());
+        boolean begins = known.names().isEmpty()
+                && known.doneMillis() == Schedule.Row.NOTHING_DONE
+                && known.since().isBefore(schedule.origin());
+        return begins ? begin(step, schedule, now) : named(known, step.names());
+    }
+
+    /**
+     * A step that is due leaves out those whom another one has notified since it was. That also ends the series of steps that a rule makes
+     * if it computes their times from the level.
+     */
+    private static Schedule.Row begin(RowTarget step, Schedule schedule, Instant now) {
+        Instant since = schedule.origin();
+        Instant due = since.plus(step.steps().get(0).after());
+        Set<String> spared = new HashSet<>(step.names());
+        spared.removeIf(
+                name -> schedule.escalated().getOrDefault(name, Instant.MIN).isBefore(due));
+        return spared.equals(step.names())
+                ? new Schedule.Row(
+                        step.key(),
+                        step.names(),
+                        since,
+                        Duration.between(since, now).toMillis(),
+                        Set.of())
+                : new Schedule.Row(step.key(), step.names(), since, Schedule.Row.NOTHING_DONE, spared);
     }
 
     private static Schedule.Row named(Schedule.Row row, Set<String> names) {

@@ -1,6 +1,5 @@
 package io.tocsin.evaluate.tables;
 
-import io.tocsin.model.Escalation;
 import io.tocsin.evaluate.parse.MatcherList;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.routes.EscalationStep;
@@ -9,6 +8,7 @@ import io.tocsin.evaluate.routes.RowCondition;
 import io.tocsin.evaluate.routes.RowHours;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.DidYouMean;
+import io.tocsin.model.Escalation;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Limit;
 import io.tocsin.model.RuleRef;

@@ -178,9 +178,11 @@ final class AlertUpdate {
         escalatedTo.removeAll(other.left().keySet());
         other.rows().stream()
                 .flatMap(row -> row.names().stream()
-                        .filter(name -> row.isOfRule() ? row.doneMillis() != Schedule.Row.NOTHING_DONE : !other.escalated()
-                                .getOrDefault(name, Instant.MIN)
-                                .isBefore(row.since())))
+                        .filter(name -> row.isOfRule()
+                                ? row.doneMillis() != Schedule.Row.NOTHING_DONE
+                                : !other.escalated()
+                                        .getOrDefault(name, Instant.MIN)
+                                        .isBefore(row.since())))
                 .forEach(escalatedTo::add);
         trackingChanged = true;
         return this;

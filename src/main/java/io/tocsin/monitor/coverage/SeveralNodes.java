@@ -272,8 +272,8 @@ public final class SeveralNodes implements AlertFollower {
     private boolean pagesAfter(Alert alert, Life place) {
         return !alert.acknowledged()
                 && isHeldBy(alert, place)
- // those whose hours have ended would not get that page
- && alerts.life(alert.id()).tracking().schedule().left().isEmpty()
+                // those whose hours have ended would not get that page
+                && alerts.life(alert.id()).tracking().schedule().left().isEmpty()
                 && Set.of(place.alert().id()).containsAll(session.concluded().causes(alert.id()));
     }
 

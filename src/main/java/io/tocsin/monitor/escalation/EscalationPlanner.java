@@ -1,6 +1,5 @@
 package io.tocsin.monitor.escalation;
 
-import java.util.Optional;
 import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowSchedules;
@@ -25,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -55,7 +55,7 @@ public final class EscalationPlanner {
     private record Vacancy(Instant at, List<String> rowKeys) {}
 
     public EscalationPlanner(SessionView session, OwnRows ownRows, Supplier<Recipients> recipients) {
- this.ownRows = ownRows;
+        this.ownRows = ownRows;
         this.session = session;
         this.recipients = recipients;
     }
@@ -229,10 +229,15 @@ public final class EscalationPlanner {
             return new Plan(null, at);
         }
         List<String> rowKeys = due.stream()
-                .filter(one -> one.step != null)
+                .filter(one -> one.step != null && !one.isAdded())
                 .map(one -> one.step.row().key())
                 .toList();
-        vacancies.put(route.alert.id(), isVacant(level.names(), now) ? new Vacancy(now, rowKeys) : null);
+        // the step of a rule brings no other one forward
+        List<String> names = due.stream()
+                .filter(one -> !one.isAdded())
+                .flatMap(one -> one.escalation.to().stream())
+                .toList();
+        vacancies.put(route.alert.id(), isVacant(names, now) ? new Vacancy(now, rowKeys) : null);
         return new Plan(level, null);
     }
 
@@ -245,11 +250,22 @@ public final class EscalationPlanner {
         TreeMap<Instant, Set<String>> turns = new TreeMap<>();
         turns.put(Instant.MIN, session.concluded().routes(route.alert.id()));
         route.schedule.escalated().forEach((name, at) -> {
-            if (present.isOnCall(name) && !route.schedule.left().containsKey(name)) {
+            if (present.isOnCall(name)
+                    && !route.schedule.left().containsKey(name)
+                    && !isOnlyInAddedSteps(route, name)) {
                 turns.computeIfAbsent(at, any -> new HashSet<>()).add(name);
             }
         });
         return present.leadOnlyToUnreachable(turns.lastEntry().getValue(), now);
+    }
+
+    private boolean isOnlyInAddedSteps(Progress route, String name) {
+        List<RowTarget> rows =
+                route.rows.stream().filter(row -> row.names().contains(name)).toList();
+        return !rows.isEmpty()
+                && rows.stream().allMatch(RowTarget::ofRule)
+                && session.concluded().escalations(route.alert.id()).stream()
+                        .noneMatch(one -> one.to().contains(name));
     }
 
     /** The level for a deserted route: the next one that has a new name, else the next person of a rota; null if there is neither. */
@@ -310,7 +326,9 @@ public final class EscalationPlanner {
             });
         }
         if (!route.rows.isEmpty()) {
- List<RowTarget> rows = concluded.needsShippedEscalation(alertId) ? route.rows.stream().filter(RowTarget::ofRule).toList() : route.rows;
+            List<RowTarget> rows = concluded.needsShippedEscalation(alertId)
+                    ? route.rows.stream().filter(RowTarget::ofRule).toList()
+                    : route.rows;
             for (RowSchedules.Step step : RowSchedules.next(route.schedule, rows, route.alert.stale(), now)) {
                 next.add(new Candidate(escalation(step, route), step.rule(), step));
             }
@@ -353,8 +371,12 @@ public final class EscalationPlanner {
         return behind > 0 && climbsLadder(route) ? route.level - behind : route.level;
     }
 
+    /** A site may have a ladder of its own beside a row with {@code never}. The steps of rules use up none of its levels either. */
     private boolean climbsLadder(Progress route) {
-        return session.concluded().keepsShippedEscalation(route.alert.id());
+        return session.concluded().keepsShippedEscalation(route.alert.id())
+                || route.schedule.rows().stream().anyMatch(Schedule.Row::isOfRule)
+                        && route.rows.stream()
+                                .allMatch(row -> row.ofRule() || row.steps().isEmpty());
     }
 
     /** The escalation of a rule as one from the route's level. A shipped one counts from when hours or the end of a delay have put it in force at the earliest. */
@@ -442,7 +464,9 @@ public final class EscalationPlanner {
 
     /** A step that was overdue before a level of the ladder does not bring the next level forward. Null if there is no such step. */
     private static Instant ladderSince(Progress route, List<Candidate> due, Instant since, Instant now) {
-        return due.stream().filter(one -> one.step == null).findFirst()
+        return due.stream()
+                .filter(one -> one.step == null)
+                .findFirst()
                 .map(one -> route.levelSince.plus(one.after()))
                 .filter(at -> at.isAfter(since) && !at.isAfter(now))
                 .orElse(null);
@@ -460,11 +484,15 @@ public final class EscalationPlanner {
      */
     public Level askedFor(Progress route, String person, Instant now) {
         List<Candidate> all = candidates(route, now);
-        Optional<Candidate> added = all.stream().filter(one -> isWorthAsking(route, one)).findFirst().filter(Candidate::isAdded);
+        Optional<Candidate> added = all.stream()
+                .filter(one -> isWorthAsking(route, one))
+                .findFirst()
+                .filter(Candidate::isAdded);
         if (added.isPresent()) {
             return level(route, List.of(added.get()), now, false, person, now);
         }
-        List<Candidate> ofRows = all.stream().filter(one -> one.step != null && !one.isAdded()).toList();
+        List<Candidate> ofRows =
+                all.stream().filter(one -> one.step != null && !one.isAdded()).toList();
         AnswerSource source = new AnswerSource(person, null, AccountScope.ALL, null, recipients.get(), now);
         List<Candidate> own = ofRows.stream()
                 .filter(one -> source.isAmong(route.alert, one.step.row().names()))

@@ -1,14 +1,14 @@
 package io.tocsin.monitor.escalation;
 
-import java.util.function.Function;
-import java.util.List;
-import java.util.stream.Stream;
 import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
 import io.tocsin.model.Schedule;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Finds the rows and the steps of rules by which an alert's own route escalates. A leader takes on the steps of its followers. So if 300 sites
@@ -27,17 +27,22 @@ public record OwnRows(SessionView session, Function<String, List<Life>> dependen
         Stream<RowTarget> ofFollowers = dependents.apply(id).stream()
                 .filter(one -> id.equals(one.link().leaderId()))
                 .flatMap(this::leftToLeader);
-        return Stream.concat(concluded.targetsAndSteps(id).stream(), ofFollowers.distinct()).toList();
+        return Stream.concat(concluded.targetsAndSteps(id).stream(), ofFollowers.distinct())
+                .toList();
     }
 
     /** Whether a follower has a step that is not yet in the schedule of its leader. */
     public boolean addsStepTo(Life leader, Life follower) {
         Schedule schedule = leader.tracking().schedule();
-        return leftToLeader(follower).map(step -> schedule.row(step.key())).anyMatch(row -> row == null || row.names().isEmpty());
+        return leftToLeader(follower)
+                .map(step -> schedule.row(step.key()))
+                .anyMatch(row -> row == null || row.names().isEmpty());
     }
 
     private Stream<RowTarget> leftToLeader(Life follower) {
-        boolean waits = follower.tracking().group().paused() && follower.alert().state() == AlertState.FIRING && !follower.tracking().isNormal();
+        boolean waits = follower.tracking().group().paused()
+                && follower.alert().state() == AlertState.FIRING
+                && !follower.tracking().isNormal();
         return waits ? session.concluded().ruleSteps(follower.alert().id()).stream() : Stream.empty();
     }
 }

@@ -186,7 +186,12 @@ public final class AlertGroups {
     private void waitOrRelease(Life life, Cause trigger, Instant now) {
         GroupState.Repair wait = repairs.of(life, now);
         if (RepairWait.isOver(wait, life, now)) {
-            release(life, GroupWording.afterRepair(life, alerts.life(life.link().causeId())), life.alert().acknowledged() || !RepairWait.isUnrepairedServer(life), trigger, now);
+            release(
+                    life,
+                    GroupWording.afterRepair(life, alerts.life(life.link().causeId())),
+                    life.alert().acknowledged() || !RepairWait.isUnrepairedServer(life),
+                    trigger,
+                    now);
         } else {
             storeWait(life, wait, now);
         }

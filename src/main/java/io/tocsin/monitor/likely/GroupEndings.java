@@ -1,6 +1,5 @@
 package io.tocsin.monitor.likely;
 
-import java.time.Duration;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
@@ -17,6 +16,7 @@ import io.tocsin.monitor.causes.LikelyLinks;
 import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -92,7 +92,9 @@ public final class GroupEndings implements AlertFollower {
     /** Has the resolution of an alert name the critical alerts of its fault that still fail, so that it does not read as the end of all. */
     private Life namingWhatFails(Life life) {
         List<Life> taken = takenBefore(life.alert());
- if (life.alert().firedAt() == null || taken.isEmpty() && !session.concluded().hasGuessed()
+        if (life.alert().firedAt() == null
+                || taken.isEmpty()
+                        && !session.concluded().hasGuessed()
                         && life.link().equals(GroupLink.NONE)
                         && life.tracking().group().mentions().named().isEmpty()) {
             return life;
@@ -114,7 +116,9 @@ public final class GroupEndings implements AlertFollower {
         List<Life> failing = Stream.of(above, below, named, taken.stream())
                 .flatMap(some -> some)
                 .filter(one -> one.alert().severity() == Severity.CRITICAL
-                        && (one.phase().mayNotify() || taken.contains(one) || staysQuietWhenReleased(one.alert(), life.alert())
+                        && (one.phase().mayNotify()
+                                || taken.contains(one)
+                                || staysQuietWhenReleased(one.alert(), life.alert())
                                 || failsByItself(one.alert(), life.alert()))
                         && !one.tracking().isNormal())
                 .distinct()
@@ -143,12 +147,17 @@ public final class GroupEndings implements AlertFollower {
 
     /** What has failed before its server did, and is acknowledged, gets no new message when that server is back. */
     private List<Life> takenBefore(Alert cause) {
-        return !SeveralNodes.isLoss(cause) ? List.of() : session.concluded().consequences(cause.id()).stream()
-                .sorted()
-                .map(alerts::life)
-                .filter(one -> one != null && one.alert().acknowledged() && !one.alert().stale() && !SeveralNodes.isLoss(one.alert()))
-                .filter(one -> one.alert().since().plus(SAME_FAULT).isBefore(cause.since()))
-                .toList();
+        return !SeveralNodes.isLoss(cause)
+                ? List.of()
+                : session.concluded().consequences(cause.id()).stream()
+                        .sorted()
+                        .map(alerts::life)
+                        .filter(one -> one != null
+                                && one.alert().acknowledged()
+                                && !one.alert().stale()
+                                && !SeveralNodes.isLoss(one.alert()))
+                        .filter(one -> one.alert().since().plus(SAME_FAULT).isBefore(cause.since()))
+                        .toList();
     }
 
     /** An acknowledged alert gets no new message after its silence, or after a cause that holds back the ended one too. */

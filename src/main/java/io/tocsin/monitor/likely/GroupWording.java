@@ -1,24 +1,24 @@
 package io.tocsin.monitor.likely;
 
-import io.tocsin.model.AlertKey;
-import java.time.temporal.ChronoUnit;
-import java.util.Collection;
-import io.tocsin.model.Mentions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertNames;
 import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.EffectsText;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
+import io.tocsin.model.Mentions;
 import io.tocsin.model.Rules;
 import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.causes.LikelyLinks;
 import io.tocsin.monitor.registry.AlertRegistry;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
@@ -142,10 +142,17 @@ public final class GroupWording {
      */
     public Mentions stillMentioned(Life life, Collection<ShownAlert> named) {
         Mentions mentions = life.tracking().group().mentions();
-        return life.alert().node() == null ? mentions : mentions.without((one, at) -> {
-            Life present = alerts.life(new AlertKey(life.alert().cluster(), one.type(), one.subject()));
-            return present != null && present.alert().since().truncatedTo(ChronoUnit.MICROS).isAfter(at) && !named.contains(one);
-        });
+        return life.alert().node() == null
+                ? mentions
+                : mentions.without((one, at) -> {
+                    Life present = alerts.life(new AlertKey(life.alert().cluster(), one.type(), one.subject()));
+                    return present != null
+                            && present.alert()
+                                    .since()
+                                    .truncatedTo(ChronoUnit.MICROS)
+                                    .isAfter(at)
+                            && !named.contains(one);
+                });
     }
 
     /**

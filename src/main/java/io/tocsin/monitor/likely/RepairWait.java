@@ -1,9 +1,9 @@
 package io.tocsin.monitor.likely;
 
-import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.model.EffectsText;
 import io.tocsin.model.GroupState;
 import io.tocsin.model.Life;
+import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,7 +64,9 @@ public final class RepairWait {
 
     /** A dead server follows a site that has paged first. The end of that site has repaired nothing for the server. */
     static boolean isUnrepairedServer(Life life) {
-        return SeveralNodes.isLoss(life.alert()) && life.link().causeId() == null && life.tracking().group().waitAfter() == null;
+        return SeveralNodes.isLoss(life.alert())
+                && life.link().causeId() == null
+                && life.tracking().group().waitAfter() == null;
     }
 
     /** Whether an alert with this wait has to page. Nobody is called for a problem that is gone, so it then does when that is back. */

@@ -66,12 +66,12 @@ public final class RouteComparison {
             });
         }
         List<Call> needed = calls(other);
-        // a leader takes on the steps that rules add to its followers, but that of a warning must not become a page
-        if (wider.alert().severity().compareTo(other.alert().severity()) > 0) {
-            addRuleSteps(calls, wider);
-            addRuleSteps(needed, other);
-        }
-        return groupWait(wider).compareTo(groupWait(other)) <= 0 && needed.stream().allMatch(call -> calls.stream().anyMatch(one -> one.includes(call)));
+        addRuleSteps(needed, other, other);
+        // a leader takes on the steps of its followers, with its own labels; that of a warning must not become a page
+        boolean isMoreSevere = wider.alert().severity().compareTo(other.alert().severity()) > 0;
+        addRuleSteps(calls, isMoreSevere ? wider : other, wider);
+        return groupWait(wider).compareTo(groupWait(other)) <= 0
+                && needed.stream().allMatch(call -> calls.stream().anyMatch(one -> one.includes(call)));
     }
 
     /** Whether the route of an alert has anybody but the log. One that is routed to {@code nobody} can page for no other. */
@@ -100,9 +100,9 @@ public final class RouteComparison {
         return calls;
     }
 
-    private void addRuleSteps(List<Call> calls, Life life) {
+    private void addRuleSteps(List<Call> calls, Life life, Life takenBy) {
         for (RowTarget row : session.concluded().ruleSteps(life.alert().id())) {
-            row.steps().forEach(step -> add(calls, life, step.to(), true, step.after(), step.every()));
+            row.steps().forEach(step -> add(calls, takenBy, step.to(), true, step.after(), step.every()));
         }
     }
 

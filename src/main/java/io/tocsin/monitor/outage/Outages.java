@@ -1,7 +1,5 @@
 package io.tocsin.monitor.outage;
 
-import io.tocsin.monitor.coverage.ResponseCoverage;
-import io.tocsin.model.Severity;
 import static io.tocsin.monitor.outage.TrackedOutage.FEWEST;
 import static io.tocsin.monitor.outage.TrackedOutage.TOGETHER;
 
@@ -14,9 +12,11 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
 import io.tocsin.model.Rules;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.alert.Decision;
+import io.tocsin.monitor.coverage.ResponseCoverage;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.silence.AccountScope;
@@ -206,8 +206,12 @@ public final class Outages implements AlertFollower {
     /** Such a death is judged again with each change, as hours or an edit may bring it to a team that knows the server as answering. */
     private boolean hasDiedSinceAResponse(Alert alert) {
         TrackedOutage outage = alert.alertType().equals(ResponseCoverage.DEAD) ? latest.get(alert.node()) : null;
-        return outage != null && outage.responses.stream()
-                .anyMatch(one -> one.shown() != null && ResponseCoverage.server(ResponseCoverage.SILENT, alert.node(), Severity.INFO).orWorse().anyMatch(one.shown()::contains));
+        return outage != null
+                && outage.responses.stream()
+                        .anyMatch(one -> one.shown() != null
+                                && ResponseCoverage.server(ResponseCoverage.SILENT, alert.node(), Severity.INFO)
+                                        .orWorse()
+                                        .anyMatch(one.shown()::contains));
     }
 
     /**

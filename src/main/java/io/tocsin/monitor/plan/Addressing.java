@@ -105,9 +105,14 @@ public final class Addressing {
 
     /** A step that is overdue when its problem returns is one message with that return, and waits for no group, as no step does. */
     private static boolean bringsOverdueStep(Notice notice, Notices notices) {
-        return notices.hasResumed && notices.change.transitions.stream()
-                .filter(one -> one.kind() == ChangeKind.ESCALATED)
-                .anyMatch(step -> notices.audiences.own().named(step.to()).receivers().contains(notice.receiver()));
+        return notices.hasResumed
+                && notices.change.transitions.stream()
+                        .filter(one -> one.kind() == ChangeKind.ESCALATED)
+                        .anyMatch(step -> notices.audiences
+                                .own()
+                                .named(step.to())
+                                .receivers()
+                                .contains(notice.receiver()));
     }
 
     /** The notification of a notice without an audience, such as the end of an incident at a receiver that was removed. */

@@ -1,6 +1,5 @@
 package io.tocsin.monitor.registry;
 
-import io.tocsin.model.Schedule;
 import io.tocsin.evaluate.LastingReadings;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
@@ -13,6 +12,7 @@ import io.tocsin.model.Life;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.model.Schedule;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
@@ -209,7 +209,9 @@ public final class StepBuilder {
             return null;
         }
         Set<String> earlier = new HashSet<>(life.tracking().escalatedTo());
-        life.tracking().schedule().rows().stream().filter(Schedule.Row::isOfRule).forEach(row -> earlier.removeAll(row.names()));
+        life.tracking().schedule().rows().stream()
+                .filter(Schedule.Row::isOfRule)
+                .forEach(row -> earlier.removeAll(row.names()));
         boolean rowsEscalate = rowsOfSets.stream().anyMatch(RowRouting::escalate);
         if (byRules && !rowsEscalate && earlier.equals(life.tracking().escalatedTo())) {
             return null;

@@ -1,6 +1,5 @@
 package io.tocsin.monitor.settle;
 
-import io.tocsin.monitor.escalation.OwnRows;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
@@ -12,6 +11,7 @@ import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.causes.GuessAgenda;
 import io.tocsin.monitor.escalation.EscalationPlanner;
+import io.tocsin.monitor.escalation.OwnRows;
 import io.tocsin.monitor.escalation.PagingReview;
 import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.monitor.likely.GroupAgenda;
@@ -44,7 +44,8 @@ public final class AlertEscalator {
             ShownAlerts shown,
             RowDelays delays,
             EscalationPlanner escalations,
-            OwnRows ownRows, PagingReview paging,
+            OwnRows ownRows,
+            PagingReview paging,
             AffectedTeams affected,
             Outages outages,
             GuessAgenda guesses,
@@ -54,7 +55,7 @@ public final class AlertEscalator {
         this.delays = delays;
         this.escalations = escalations;
         this.ownRows = ownRows;
- this.paging = paging;
+        this.paging = paging;
         this.affected = affected;
         this.outages = outages;
         this.guesses = guesses;

@@ -210,7 +210,9 @@ final class PreviewSteps {
             Map<String, List<Named>> byRoute = new TreeMap<>();
             monitor.registry().lastEscalations(alert.id()).forEach((escalation, rule) -> {
                 boolean isRow = rules.routes().rows().stream()
-                        .anyMatch(row -> row.rule().name().equals(rule)) || monitor.session().concluded().ruleSteps(escalation.alertId()).stream().anyMatch(step -> step.rule().equals(rule));
+                                .anyMatch(row -> row.rule().name().equals(rule))
+                        || monitor.session().concluded().ruleSteps(escalation.alertId()).stream()
+                                .anyMatch(step -> step.rule().equals(rule));
                 String route = isRow
                         ? String.format(
                                 "%s %09d",

@@ -1,6 +1,5 @@
 package io.tocsin.monitor.teams;
 
-import java.util.ArrayList;
 import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowTarget;
@@ -20,6 +19,7 @@ import io.tocsin.monitor.registry.ShownAlerts;
 import io.tocsin.monitor.registry.StepBuilder;
 import io.tocsin.oncall.Recipients;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -163,7 +163,9 @@ public final class ConsequenceIndex {
     }
 
     private List<String> stepKeys(String alertId) {
-        return session.concluded().ruleSteps(alertId).stream().map(RowTarget::key).toList();
+        return session.concluded().ruleSteps(alertId).stream()
+                .map(RowTarget::key)
+                .toList();
     }
 
     /** Sorts in alerts that have changed, and returns the causes whose teams have to be looked at. */
@@ -232,7 +234,8 @@ public final class ConsequenceIndex {
         }
         Alert alert = life.alert();
         String causeId = cause.alert().id();
-        if (alert.state() != AlertState.FIRING || delays.holdsAll(life) && stepKeys(id).isEmpty()) {
+        if (alert.state() != AlertState.FIRING
+                || delays.holdsAll(life) && stepKeys(id).isEmpty()) {
             return new Place(causeId, null, List.of());
         }
         Team fitting = shown.isAtTeamLevel(id) ? before.team : teamFor(life);
@@ -261,8 +264,8 @@ public final class ConsequenceIndex {
         names.addAll(first);
         concluded.targetsAndSteps(alert.id()).forEach(row -> names.addAll(row.names()));
         List<String> keys = new ArrayList<>(rowKeys(alert));
- keys.addAll(stepKeys(alert.id()));
- List<Object> route = List.of(alert.severity(), keys, receivers, first, resolve(alert, names));
+        keys.addAll(stepKeys(alert.id()));
+        List<Object> route = List.of(alert.severity(), keys, receivers, first, resolve(alert, names));
         boolean atOnce = concluded.escalations(alert.id()).stream()
                 .anyMatch(one -> one.level() == 1 && one.after().isZero());
         return new Team(Sha256.hex(route.toString()).substring(0, 16), first, atOnce);

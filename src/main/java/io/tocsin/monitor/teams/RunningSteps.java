@@ -1,5 +1,6 @@
 package io.tocsin.monitor.teams;
 
+import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Episode;
@@ -9,8 +10,11 @@ import io.tocsin.model.Severity;
 import io.tocsin.monitor.escalation.StepProgress;
 import io.tocsin.monitor.registry.AlertRegistry;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -49,6 +53,34 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
                 });
     }
 
+    /**
+     * A team that begins only now because a rule has concluded a step for its consequence. The step counts from when the cause began to stand
+     * for that one, and repeats nothing if it was concluded before.
+     */
+    AffectedTeam withLateSteps(AffectedTeam team, Life sample, List<RowTarget> steps) {
+        if (steps.isEmpty()) {
+            return team;
+        }
+        Instant since = Collections.max(List.of(sample.alert().suppression().since(), origin(sample), origin(cause)));
+        List<Schedule.Row> rows = new ArrayList<>(team.schedule().rows());
+        for (RowTarget step : steps) {
+            if (since.isBefore(now) && team.schedule().row(step.key()) == null) {
+                rows.add(cause.tracking().affected().stream()
+                        .map(earlier -> earlier.schedule().row(step.key()))
+                        .filter(row -> row != null && !row.since().isBefore(since))
+                        .max(Comparator.comparing(Schedule.Row::doneMillis))
+                        .orElse(new Schedule.Row(
+                                step.key(), step.names(), since, Schedule.Row.NOTHING_DONE, Set.of())));
+            }
+        }
+        return team.with(team.schedule().withRows(rows));
+    }
+
+    private static Instant origin(Life life) {
+        return Objects.requireNonNullElse(
+                life.tracking().schedule().origin(), life.alert().levelSince());
+    }
+
     /** A team with the times that consequences have brought from another cause, if those began first. */
     AffectedTeam withInheritedTimes(AffectedTeam team, StepProgress inherited) {
         boolean isEarlier = inherited != null
@@ -64,19 +96,21 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
      */
     Schedule scheduleOfCause(Schedule own, ConsequenceIndex.Team members) {
         Schedule schedule = members.inherited == null ? own : withEarlierRows(own, members.inherited);
-        if (cause.alert().level() > 0 || !cause.tracking().heard().isEmpty()) {
+        if (!own.isAtItsStart(cause.alert().level())
+                || !cause.tracking().heard().isEmpty()) {
             return schedule;
         }
         for (String id : members.consequences) {
             StepProgress steps = alerts.life(id).alert().node() == null ? interruptedSteps(id) : null;
-            if (steps != null && steps.level() == 0) {
+            if (steps != null && steps.schedule().isAtItsStart(steps.level())) {
                 schedule = withEarlierRows(schedule, steps);
                 Instant since =
                         Objects.requireNonNullElse(steps.schedule().ladder().since(), steps.levelSince());
                 if (!members.firstEscalation.isEmpty()
                         && since.isBefore(Objects.requireNonNullElse(
                                 schedule.ladder().since(), cause.alert().levelSince()))) {
-                    schedule = schedule.with(new Schedule.Ladder(0, since));
+                    schedule =
+                            schedule.with(new Schedule.Ladder(schedule.ladder().behind(), since));
                 }
             }
         }

@@ -3,6 +3,7 @@ package io.tocsin.monitor.teams;
 import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowRouting;
+import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
@@ -16,6 +17,7 @@ import io.tocsin.oncall.Recipients;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -63,7 +65,7 @@ final class SharedCauses {
      */
     Turn turn(Life ofCause, Map<String, AffectedTeam> teams, Instant now) {
         Alert cause = ofCause.alert();
-        if (!hasOnlyDefaultRouting(cause.id())) {
+        if (!hasOnlyDefaultRouting(cause.id()) || hasStepOfItsOwn(cause, teams)) {
             return Turn.OWN_ROUTE;
         }
         if (unansweredPages(cause, teams, now).anyMatch(at -> !at.isAfter(now))) {
@@ -108,9 +110,21 @@ final class SharedCauses {
                 && (rise == null || team.ack().at().isAfter(rise.at()) || isAsSevere(team, cause.alert()));
     }
 
+    /** A step for all critical alerts gives a switch no owner, but one for switches does. */
+    private boolean hasStepOfItsOwn(Alert cause, Map<String, AffectedTeam> teams) {
+        List<RowTarget> steps = session.concluded().ruleSteps(cause.id());
+        return !steps.isEmpty()
+                && teams.values().stream()
+                        .anyMatch(team -> team.running()
+                                && !session.concluded()
+                                        .ruleSteps(team.route().consequenceId())
+                                        .containsAll(steps)
+                                && isAsSevere(team, cause));
+    }
+
     private boolean hasOnlyDefaultRouting(String causeId) {
         AlertConclusions concluded = session.concluded();
-        if (!concluded.targetsAndSteps(causeId).isEmpty()) {
+        if (!concluded.targets(causeId).isEmpty()) {
             return false;
         }
         Set<String> rules = new HashSet<>(concluded.escalationRules(causeId).values());

@@ -183,9 +183,15 @@ public final class TeamUpdates {
                         before == null ? steps.begin(members, route) : before.as(members.key, route),
                         members.inherited);
                 if (!runs) {
-                    team = before == null
-                            ? team.with(escalations.afterGap(team.schedule(), sample.alert(), now))
-                            : team;
+                    if (before == null) {
+                        team = team.with(escalations.afterGap(team.schedule(), sample.alert(), now));
+                        team = steps.withLateSteps(
+                                team,
+                                sample,
+                                rows(route.consequenceId()).stream()
+                                        .filter(RowTarget::ofRule)
+                                        .toList());
+                    }
                     team = withEarlierAck(
                             withSharedRows(
                                     team,

@@ -163,6 +163,9 @@ final class DefaultAlertsPage {
             case MAX -> " is above " + limit;
             case MIN -> " is below " + limit;
             case EQUALS -> " is " + limit;
+            case AT_LEAST -> " is at least " + limit;
+            case AT_MOST -> " is at most " + limit;
+            case NOT_EQUALS -> " is not " + limit;
             case ABSENT -> " does not arrive";
         };
     }

@@ -1,16 +1,16 @@
 package io.tocsin.cli.run.check;
 
-import java.time.Duration;
-import java.util.List;
-import io.tocsin.scenario.CaseThreads;
-import io.tocsin.scenario.DisplacedSteps;
-import io.tocsin.evaluate.parse.RuleProblems;
-import io.tocsin.evaluate.parse.RuleProblem;
-import io.tocsin.evaluate.parse.RuleFolder;
-import io.tocsin.evaluate.RuleSet;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.evaluate.RuleReview;
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.parse.RuleFolder;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblems;
+import io.tocsin.scenario.CaseThreads;
+import io.tocsin.scenario.DisplacedSteps;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -43,7 +43,9 @@ public final class RuleCheck {
         review.exceptionTables().forEach(file -> scenarios.put(file, ScenarioCheck.optional(folder, file)));
         return new ProductServices.CheckResult(
                 Stream.concat(
-                                Stream.concat(review.problems().stream(), displacedSteps(review, folder, alone).stream()), scenarios.values().stream().flatMap(scenario -> scenario.problems().stream()))
+                                Stream.concat(
+                                        review.problems().stream(), displacedSteps(review, folder, alone).stream()),
+                                scenarios.values().stream().flatMap(scenario -> scenario.problems().stream()))
                         .toList(),
                 review.files().size(),
                 review.rules().size(),
@@ -51,7 +53,7 @@ public final class RuleCheck {
     }
 
     private static List<RuleProblem> displacedSteps(RuleReview review, Path folder, boolean alone) {
-        if (review.rules().stream().noneMatch(DisplacedSteps::concern)) {
+        if (review.rules().stream().noneMatch(DisplacedSteps::mayCompete)) {
             return List.of();
         }
         try (RuleSet rules = RuleSet.of(RuleFolder.read(folder, alone).texts())) {
