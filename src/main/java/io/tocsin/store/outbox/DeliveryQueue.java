@@ -125,7 +125,7 @@ public final class DeliveryQueue {
         if (known != null) {
             known.stored |= stored;
         } else if (!row.waits()) {
-            alert.put(row.with(row.fate(), false, null), true);
+            alert.put(row.withdraws() ? row : row.with(row.fate(), false, null), true);
         } else if (!idle || !stored || makeRoom(row.urgency())) {
             Entry entry = alert.put(row, stored);
             if (n.nextAttemptAt() == null) {

@@ -90,6 +90,11 @@ public record OutboxRow(
         return key.revision;
     }
 
+    /** Whether it only takes back what has waited, as after a hand-over. The real end follows, and must find that nothing was sent. */
+    boolean withdraws() {
+        return fate == Fate.UNNEEDED && notification != null && DeliveryPlan.leavesReceiver(notification);
+    }
+
     boolean waits() {
         return fate == Fate.WAITS;
     }

@@ -141,10 +141,10 @@ final class QueuedAlert {
         while (!entries.isEmpty() && !entries.get(0).unsettled()) {
             OutboxRow row = entries.remove(0).row;
             told = told.after(row);
-            over |= row.change() == ChangeKind.RESOLVED;
+            over |= row.change() == ChangeKind.RESOLVED && !row.withdraws();
         }
         for (Entry entry : entries) {
-            if (!entry.unsettled() && entry.row.notification() != null) {
+            if (!entry.unsettled() && entry.row.notification() != null && !entry.row.withdraws()) {
                 entry.row = entry.row.with(entry.row.fate(), false, null);
             }
         }
