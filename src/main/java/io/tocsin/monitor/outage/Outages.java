@@ -1,5 +1,6 @@
 package io.tocsin.monitor.outage;
 
+import io.tocsin.model.OutageResponse;
 import static io.tocsin.monitor.outage.TrackedOutage.FEWEST;
 import static io.tocsin.monitor.outage.TrackedOutage.TOGETHER;
 
@@ -208,7 +209,7 @@ public final class Outages implements AlertFollower {
         TrackedOutage outage = alert.alertType().equals(ResponseCoverage.DEAD) ? latest.get(alert.node()) : null;
         return outage != null
                 && outage.responses.stream()
-                        .anyMatch(one -> one.shown() != null
+                        .anyMatch(one -> one.id().startsWith(OutageResponse.idOfAck("")) && one.shown() != null
                                 && ResponseCoverage.server(ResponseCoverage.SILENT, alert.node(), Severity.INFO)
                                         .orWorse()
                                         .anyMatch(one.shown()::contains));
