@@ -65,7 +65,7 @@ public final class EndedPatterns {
         String code = function.text().code(function.section());
         return ANY_FIELD.matcher(code).find()
                 && ANY_FIELD
-                        .matcher(StaleReadings.withFieldsByMeaning(code, declared, (fact, field) -> false))
+                        .matcher(StaleReadings.withFieldsByMeaning(code, declared, (fact, field) -> "other"))
                         .find();
     }
 

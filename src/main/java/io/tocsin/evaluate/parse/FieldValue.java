@@ -41,6 +41,12 @@ public record FieldValue(RuleOutline rule, RightSide.Argument argument) {
         return unbound(argument.written()).matches("fresh|[\\w$]++\\.fresh\\(\\)");
     }
 
+    /** Whether it is just the opposite of that. */
+    boolean isSilence() {
+        String code = unbound(argument.written());
+        return code.startsWith("!") && unbound(code.substring(1).strip()).matches("fresh|[\\w$]++\\.fresh\\(\\)");
+    }
+
     /** Whether it contains a measured number, as {@code "lags by " + fig($v)} does, and {@code $v > 5 ? "high" : "low"} does not. */
     public boolean containsFigure() {
         return containsFigure(

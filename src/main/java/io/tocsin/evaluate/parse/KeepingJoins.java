@@ -39,6 +39,9 @@ final class KeepingJoins {
         /** That of a finding about a node or a cluster. */
         static final Selection NONE = new Selection("", Set.of());
 
+        /** That of a finding which has its subject from a field, so that its text does not show the metric. */
+        static final Selection BORROWED = new Selection("", Set.of(""));
+
         /** Of a pattern with a type and with the constraints in a part of a text. */
         static Selection of(String type, DrlText text, Section inside, RuleFunctions functions) {
             Set<String> names = AggregateText.parts(text, inside).stream()
@@ -66,7 +69,7 @@ final class KeepingJoins {
         private static String plain(String name) {
             return name.startsWith("ResourceType.")
                     ? name.substring("ResourceType.".length()).toLowerCase(Locale.ROOT) + "_usage"
-                    : name.replace("\"", "").replaceFirst("_(?:total|per_second)$", "");
+                    : name.replace("\"", "").replaceFirst("_total$", "_per_second");
         }
 
         private static Selection ofSeries(Set<String> metrics) {
@@ -82,6 +85,10 @@ final class KeepingJoins {
         }
 
         private boolean includes(Selection other) {
+            if (this == BORROWED) {
+                // only their subjects tell the disks or the cards of a node apart
+                return Set.of("disk_usage", "network_usage").containsAll(other.names);
+            }
             return kind.equals(other.kind) && names.containsAll(other.names);
         }
     }

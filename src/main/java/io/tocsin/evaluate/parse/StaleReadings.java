@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.parse;
 
+import java.util.function.BiFunction;
 import io.tocsin.model.RuleInfo;
 import java.util.List;
 import java.util.Map;
@@ -43,13 +44,18 @@ public final class StaleReadings {
                 .filter(other -> !RuleAttributes.isDisabled(other))
                 .map(RuleInfo::text);
         return Stream.concat(Stream.of(own), others)
-                .map(text -> withFieldsByMeaning(text, declared, (fact, field) -> holdsFreshness(fact, field, graph)))
+                .map(text -> withFieldsByMeaning(text, declared, (fact, field) -> meaning(fact, field, graph)))
                 .anyMatch(StaleReadings::areAskedIn);
     }
 
     private static boolean areAskedIn(String text) {
         return EndedPatterns.asksForEnded(text)
                 || NOT_FRESH.matcher(new DrlText("", text).code()).find();
+    }
+
+    private static String meaning(FactDeclaration fact, String field, FactGraph graph) {
+        boolean isSilence = FieldValue.of(fact, field, graph).stream().anyMatch(FieldValue::isSilence);
+        return isSilence ? "ended" : holdsFreshness(fact, field, graph) ? "fresh" : "other";
     }
 
     /** A field {@code fresh} may also be computed from that of readings, as in {@code $a.fresh() && $b.fresh()}. */
@@ -60,14 +66,14 @@ public final class StaleReadings {
                                 && FRESH.matcher(value.rule().info().text()).find());
     }
 
-    /** Some code in which each field of a declared fact is called {@code fresh} if it passes a test, and {@code other} otherwise. */
+    /** Some code in which each field of a declared fact has the name of what it means: {@code fresh}, {@code ended} or {@code other}. */
     static String withFieldsByMeaning(
-            String code, DeclaredTypes declared, BiPredicate<FactDeclaration, String> isFreshness) {
+            String code, DeclaredTypes declared, BiFunction<FactDeclaration, String, String> meaning) {
         DrlText text = new DrlText("", code);
         Map<Integer, TextEdit> edits = new TreeMap<>();
         BiConsumer<FactDeclaration, MatchResult> rename = (fact, use) -> {
             if (fact.fields().contains(use.group(1))) {
-                String name = isFreshness.test(fact, use.group(1)) ? "fresh" : "other";
+                String name = meaning.apply(fact, use.group(1));
                 edits.put(use.start(1), new TextEdit(use.start(1), use.end(1), name));
             }
         };
