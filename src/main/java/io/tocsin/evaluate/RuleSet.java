@@ -493,6 +493,14 @@ public final class RuleSet implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
+    /** The names that are written in the steps which rules add, each with the first rule that has it. */
+    public Map<String, RuleRef> stepNames() {
+        Map<String, RuleRef> names = new TreeMap<>();
+        rules().stream().filter(rule -> rule.text().contains("Escalation") && !RuleAttributes.isDisabled(rule))
+                .forEach(rule -> RightSide.of(rule.text()).stepNames().forEach(name -> names.putIfAbsent(name, rule.ref())));
+        return names;
+    }
+
     /** Whether a routing or escalation rule names a label. */
     boolean routesByLabel(String label) {
         if (routingTexts == null) {

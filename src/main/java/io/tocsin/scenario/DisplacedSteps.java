@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Plays an alert for each escalation rule of a site, and warns of the names that it never reaches because another rule comes first. All
+ * Plays an alert for each escalation rule of a site, and warns of the names that it reaches late or never, because another rule comes first. All
  * conclusions {@code new Escalation(…)} about an alert share one level and one clock, so a reminder every three minutes keeps the default
  * escalation from ever waiting its five.
  */
@@ -45,12 +45,13 @@ public final class DisplacedSteps {
 
     private final RuleSet rules;
     private final ClusterSimulator simulator;
-    private final Set<String> reached = new HashSet<>();
+    /** When each name was first notified. */
+    private final Map<String, Instant> reached = new HashMap<>();
     /** By the name of a rule, the first time that its escalation was put off or withdrawn. */
     private final Map<String, Loss> losses = new LinkedHashMap<>();
 
     /** @param by the rule or row that has escalated instead */
-    private record Loss(List<String> names, String by) {}
+    private record Loss(Planned planned, String by) {}
 
     private record Planned(List<String> names, Instant due) {}
 
@@ -142,11 +143,11 @@ public final class DisplacedSteps {
     }
 
     private void compare(Map<String, Planned> before, Map<String, Planned> after, Map<Escalation, String> taken) {
-        taken.keySet().forEach(one -> reached.addAll(one.to()));
+        taken.keySet().forEach(one -> one.to().forEach(name -> reached.putIfAbsent(name, simulator.monitor().now())));
         before.forEach((rule, planned) -> {
             if (!taken.isEmpty() && !taken.containsValue(rule) && !planned.equals(after.get(rule))) {
                 losses.putIfAbsent(
-                        rule, new Loss(planned.names, taken.values().iterator().next()));
+                        rule, new Loss(planned, taken.values().iterator().next()));
             }
         });
     }
@@ -158,7 +159,7 @@ public final class DisplacedSteps {
             boolean isOwn = isOwn(rule);
             String blamed = isOwn ? rule : loss.by;
             List<String> names =
-                    loss.names.stream().filter(name -> !reached.contains(name)).toList();
+                    loss.planned.names.stream().filter(name -> reached.getOrDefault(name, Instant.MAX).isAfter(loss.planned.due)).toList();
             if (!names.isEmpty() && isOwn(blamed) && !rules.isRouteRow(rules.rule(rule))) {
                 unreached.computeIfAbsent(blamed, any -> new LinkedHashSet<>()).addAll(names);
                 reasons.putIfAbsent(
@@ -173,7 +174,7 @@ public final class DisplacedSteps {
                 .map(
                         one -> warning(
                                 rules.ref(one.getKey()),
-                                "an alert of severity " + sample.severity().wire() + " never escalates to "
+                                "an alert of severity " + sample.severity().wire() + " loses its step to "
                                         + Text.clean(String.join(", ", one.getValue())) + ", as "
                                         + reasons.get(one.getKey()),
                                 "conclude Escalation.step($a).to(\"NAME\").after(\"10m\"), which keeps its own time, and leave out any condition on level"))

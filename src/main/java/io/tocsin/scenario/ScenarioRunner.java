@@ -224,7 +224,7 @@ public final class ScenarioRunner {
         try (ScenarioSimulator simulator = new ScenarioSimulator(
                 under,
                 one.start(),
-                recipients(one),
+                recipients(one, under),
                 one.pagerDuty(),
                 one.clusters(),
                 one.maintenance(),
@@ -269,7 +269,7 @@ public final class ScenarioRunner {
     }
 
     /** Receivers exist that people of the case have; what rules route to a rota goes there only. */
-    private Recipients recipients(Scenario.Case one) {
+    private Recipients recipients(Scenario.Case one, RuleSet under) {
         OnCallSettings onCall = one.onCall();
         Set<String> all = new TreeSet<>(receivers);
         for (Scenario.TimedAction action : one.timeline()) {
@@ -280,6 +280,7 @@ public final class ScenarioRunner {
                         .forEach(row -> all.addAll(row.target().receivers()));
             }
         }
+        all.addAll(under.stepNames().keySet());
         all.addAll(one.pagerDuty());
         all.removeAll(onCall.rotas().keySet());
         all.removeAll(onCall.people().keySet());

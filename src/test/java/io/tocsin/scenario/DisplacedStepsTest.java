@@ -62,7 +62,7 @@ class DisplacedStepsTest {
                 "new Escalation($a.id(), $a.level() + 1, minutes(3), List.of(\"chat\"), \"again\")");
         write("sooner", "level == 0", "new Escalation($a.id(), 1, minutes(2), List.of(\"oncall\"), \"soon\")");
         write("step", "!stale", "Escalation.step($a).to(\"dba\").after(\"10m\").every(\"3m\")");
-        String never = " warning: an alert of severity critical never escalates to ";
+        String never = " warning: an alert of severity critical loses its step to ";
         List<String> expected = List.of(
                 "acked.drl warning: this escalation never happens, as an acknowledged alert does not escalate",
                 "dba.drl" + never + "dba, as " + LADDER + " takes the next level before this rule does",

@@ -340,7 +340,7 @@ public final class RouteCommand extends CommandGroup {
             }
             notes.addAll(Json.texts(answer.path("notes")));
             if (answer.findValues("again").stream().anyMatch(again -> !again.isEmpty())) {
-                notes.add("Receivers that were notified before are also notified of each escalation.");
+                notes.add("Each level of the default escalation also goes to the receivers of the alert.");
             }
             return notes;
         }

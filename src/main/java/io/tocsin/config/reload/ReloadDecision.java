@@ -1,5 +1,8 @@
 package io.tocsin.config.reload;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import io.tocsin.model.RuleRef;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.routes.RouteRow;
 import io.tocsin.model.Text;
@@ -103,9 +106,17 @@ public record ReloadDecision(Set<Part> heldBack, Objection objection, List<Strin
         return stranded.isEmpty() && !nobody ? null : new Objection(stranded, nobody);
     }
 
+    private static Map<String, RuleRef> unknownInSteps(Routing routing) {
+        Map<String, RuleRef> names = routing.rules.stepNames();
+        names.keySet().removeIf(routing.receivers.recipients()::knows);
+        return names;
+    }
+
     private static List<String> warnings(Routing before, Routing after) {
-        List<String> all = after.rows().unknownSince(before.rows()).entrySet().stream()
-                .map(one -> Text.clean(one.getValue().rule().place() + " names " + one.getKey()
+        Map<String, RuleRef> unknown = new LinkedHashMap<>(unknownInSteps(after));
+        unknown.keySet().removeAll(unknownInSteps(before).keySet());
+        after.rows().unknownSince(before.rows()).forEach((name, row) -> unknown.put(name, row.rule()));
+        List<String> all = unknown.entrySet().stream().map(one -> Text.clean(one.getValue().place() + " names " + one.getKey()
                         + ", which is not a receiver, rota or person; nothing is sent there"))
                 .toList();
         return all.size() <= MAX_WARNINGS

@@ -194,6 +194,11 @@ public final class RightSide {
         return first(".ifConfigured") != null;
     }
 
+    /** The names in the steps that are concluded, as far as they are written as text. */
+    public List<String> stepNames() {
+        return calls(".to").stream().flatMap(to -> to.arguments().stream()).map(Argument::literal).filter(name -> name != null && !name.isEmpty()).toList();
+    }
+
     /** Whether an escalation is concluded. */
     public boolean escalates() {
         return first("new Escalation", "Escalation.step") != null;

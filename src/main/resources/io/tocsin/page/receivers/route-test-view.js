@@ -57,7 +57,7 @@ function answer({ alert, dead_nodes: dead, until, steps, rows, notes }) {
       ${[alert.labels, ...alert.other_labels ?? []].map((labels) => html`<p class="small">${words(alert, labels)}</p>`)}
       ${notes.map((note) => html`<p class="tone-warn">${note}</p>`)}
       <ol class="route-steps">${steps.map((one) => step(one, name(one)))}</ol>
-      ${steps.some(({ again }) => again.length) ? html`<p class="small">Receivers that were notified before are also notified of each escalation.</p>` : nothing}</section>
+      ${steps.some(({ again }) => again.length) ? html`<p class="small">Each level of the default escalation also goes to the receivers of the alert.</p>` : nothing}</section>
     ${rows.length ? html`<section class="panel pad" aria-labelledby="rows-title"><h2 id="rows-title">Rows that fit</h2>
       <ul class="route-names">${rows.map(({ rule, why_not: whyNot }) => html`<li>
         <span>${whyNot ? `Does not apply: ${whyNot}` : iconLabel('pass', 'Applies')}</span>${ruleLink(rule)}</li>`)}</ul></section>` : nothing}`;

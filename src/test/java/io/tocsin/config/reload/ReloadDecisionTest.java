@@ -1,5 +1,6 @@
 package io.tocsin.config.reload;
 
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.config.reload.ReloadDecision.Routing;
@@ -47,6 +48,24 @@ class ReloadDecisionTest {
 
     private static Receivers receivers(String names) {
         return new Receivers(new Recipients(Set.of(("log " + names).split(" "))), Set.of("log"));
+    }
+
+    @Test
+    void stepOfARuleToAnUnknownNameWarnsOnce() throws Exception {
+        Map<String, String> texts = new HashMap<>(shipped.texts());
+        texts.put("site/step.drl", """
+                package rules;
+                import io.tocsin.model.*;
+                rule "a step" when $a : Alert() then insertLogical(Escalation.step($a).to("biling", "billing")); end
+                """);
+        try (RuleSet edited = shipped.edited(texts)) {
+            Routing before = new Routing(shipped, receivers("pagerduty billing"));
+            Routing after = new Routing(edited, before.receivers());
+
+            assertThat(ReloadDecision.of(before, after, CRITICAL, false).warnings())
+                    .containsExactly("site/step.drl:3 names biling, which is not a receiver, rota or person; nothing is sent there");
+            assertThat(ReloadDecision.of(after, after, CRITICAL, false).warnings()).isEmpty();
+        }
     }
 
     /** Null stands for a part that is not edited. */
