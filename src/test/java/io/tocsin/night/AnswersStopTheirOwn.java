@@ -211,7 +211,7 @@ final class AnswersStopTheirOwn implements Invariant {
     }
 
     /** A step that a team has reached under another alert goes out with the news of its present cause. */
-    private static boolean isOnTheClockOfItsTeam(Manual manual, Message call, Row.Step step) {
+    static boolean isOnTheClockOfItsTeam(Manual manual, Message call, Row.Step step) {
         return NobodyElseIsNotified.reasons(manual, call).stream().anyMatch(reason -> step.equals(reason.step()));
     }
 }

@@ -30,9 +30,6 @@ import java.util.stream.Stream;
  * fails". Whoever has read that is told when the last of those alerts is back, although it has had no message of its own.
  */
 public final class GroupEndings implements AlertFollower {
-    /** What fails this shortly before its server is found dead recovers with it. */
-    private static final Duration SAME_FAULT = Duration.ofMinutes(1);
-
     private final AlertRegistry alerts;
     private final SessionView session;
     private final LikelyLinks links;
@@ -91,9 +88,9 @@ public final class GroupEndings implements AlertFollower {
 
     /** Has the resolution of an alert name the critical alerts of its fault that still fail, so that it does not read as the end of all. */
     private Life namingWhatFails(Life life) {
-        List<Life> taken = takenBefore(life.alert());
+        List<Life> unheard = releasedUnheard(life.alert());
         if (life.alert().firedAt() == null
-                || taken.isEmpty()
+                || unheard.isEmpty()
                         && !session.concluded().hasGuessed()
                         && life.link().equals(GroupLink.NONE)
                         && life.tracking().group().mentions().named().isEmpty()) {
@@ -113,11 +110,11 @@ public final class GroupEndings implements AlertFollower {
                 .map(one -> alerts.life(new AlertKey(life.alert().cluster(), one.type(), one.subject())))
                 .filter(one -> one != null && one.alert().state() != AlertState.PENDING)
                 .sorted(Life.OLDEST_FIRST);
-        List<Life> failing = Stream.of(above, below, named, taken.stream())
+        List<Life> failing = Stream.of(above, below, named, unheard.stream())
                 .flatMap(some -> some)
                 .filter(one -> one.alert().severity() == Severity.CRITICAL
                         && (one.phase().mayNotify()
-                                || taken.contains(one)
+                                || unheard.contains(one)
                                 || staysQuietWhenReleased(one.alert(), life.alert())
                                 || failsByItself(one.alert(), life.alert()))
                         && !one.tracking().isNormal())
@@ -145,19 +142,15 @@ public final class GroupEndings implements AlertFollower {
         return life.with(life.link().endingWith(waits ? text + ". You are notified again if that lasts" : text));
     }
 
-    /** What has failed before its server did, and is acknowledged, gets no new message when that server is back. */
-    private List<Life> takenBefore(Alert cause) {
-        return !SeveralNodes.isLoss(cause)
-                ? List.of()
-                : session.concluded().consequences(cause.id()).stream()
-                        .sorted()
-                        .map(alerts::life)
-                        .filter(one -> one != null
-                                && one.alert().acknowledged()
-                                && !one.alert().stale()
-                                && !SeveralNodes.isLoss(one.alert()))
-                        .filter(one -> one.alert().since().plus(SAME_FAULT).isBefore(cause.since()))
-                        .toList();
+    /** The consequences whose release will not reach the readers of their cause, as they are acknowledged or the hours of their row have ended. */
+    private List<Life> releasedUnheard(Alert cause) {
+        Set<String> ids = session.concluded().consequences(cause.id());
+        return ids.isEmpty() || SeveralNodes.isAboutSeveral(cause) ? List.of() : ids.stream()
+                .sorted()
+                .map(alerts::life)
+                .filter(one -> one != null && Suppression.isConsequence(one.alert()) && !one.alert().stale() && !SeveralNodes.isLoss(one.alert()))
+                .filter(one -> one.alert().acknowledged() || !one.tracking().schedule().left().isEmpty())
+                .toList();
     }
 
     /** An acknowledged alert gets no new message after its silence, or after a cause that holds back the ended one too. */
