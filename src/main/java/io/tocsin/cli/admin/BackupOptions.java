@@ -10,6 +10,7 @@ import io.tocsin.config.ConfigOrigin;
 import io.tocsin.config.ConfigProblem;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.LoadedConfig;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -99,6 +100,11 @@ final class BackupOptions {
                     locations(problems.values()),
                     problems.problems().stream().map(ConfigProblem::key).toList());
         }
+    }
+
+    /** The incoming webhooks of the present configuration file, as far as it can be read. */
+    List<String> webhooks(Terminal terminal) {
+        return Files.isRegularFile(config.place()) ? named(terminal, null).locations().webhooks() : List.of();
     }
 
     /** The locations that the values of a configuration name. */

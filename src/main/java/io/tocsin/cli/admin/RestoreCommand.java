@@ -1,5 +1,7 @@
 package io.tocsin.cli.admin;
 
+import java.util.Set;
+import java.util.TreeSet;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.cli.admin.backup.BackupException;
@@ -46,10 +48,18 @@ public final class RestoreCommand extends Subcommand {
     protected int run() throws IOException {
         try (BackupFile backup = BackupFile.open(file)) {
             RestorePlan plan = RestorePlan.of(backup, databaseOnly, other -> options.named(terminal, other));
+            Set<String> webhooks = new TreeSet<>(plan.locations().webhooks());
+            // one that was added since the backup loses its alerts too
+            webhooks.addAll(options.webhooks(terminal));
             List<Restore.Restored> files = Restore.run(plan, terminal.clock().instant());
-            reply.print(() -> document(backup, files), List.of(), () -> print(backup, files, plan.locations()));
+            reply.print(() -> document(backup, files, webhooks), List.of(), () -> print(backup, files, plan.locations()));
             if (plan.remark() != null) {
                 reply.warn("warning: " + plan.remark());
+            }
+            if (!webhooks.isEmpty()) {
+                reply.warn("warning: after the start, compare the alerts of these webhooks with their services, which do not repeat"
+                        + " what has started or ended since the backup: " + String.join(", ", webhooks)
+                        + "; see ./tocsin help operations/backup#compare-the-alerts-of-webhooks");
             }
             return 0;
         } catch (BackupException fault) {
@@ -57,7 +67,7 @@ public final class RestoreCommand extends Subcommand {
         }
     }
 
-    private static ObjectNode document(BackupFile backup, List<Restore.Restored> files) {
+    private static ObjectNode document(BackupFile backup, List<Restore.Restored> files, Set<String> webhooks) {
         ObjectNode document = Json.object().put("created", backup.created()).put("version", backup.version());
         ArrayNode restored = document.putArray("restored");
         for (Restore.Restored each : files) {
@@ -66,6 +76,7 @@ public final class RestoreCommand extends Subcommand {
                     .put("changed", each.changed())
                     .put("former", Objects.toString(each.former(), null));
         }
+        webhooks.forEach(document.putArray("webhooks_to_compare")::add);
         return document;
     }
 

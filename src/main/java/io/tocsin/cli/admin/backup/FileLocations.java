@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,6 +51,9 @@ public final class FileLocations {
 
     private static final Pattern CLIENT_CERTIFICATES =
             Pattern.compile("collect\\.(probes|queries|scrape)\\..+\\.tls\\.(ca|cert|key)");
+
+    /** Each incoming webhook has one of these keys. */
+    private static final Pattern WEBHOOK = Pattern.compile("collect\\.webhooks\\.(.{1,256})(?<!\\.labels)\\.(?:preset|key)");
 
     private final Map<String, LoadedConfig.Value> values;
     private final Path data;
@@ -106,6 +110,11 @@ public final class FileLocations {
     /** Whether the database is on a PostgreSQL server, not in a file. */
     public boolean onServer() {
         return !value("store.url").startsWith(SQLITE);
+    }
+
+    /** The names of the incoming webhooks, whose alerts no reading brings up to date after a restore. */
+    public List<String> webhooks() {
+        return values.keySet().stream().map(WEBHOOK::matcher).filter(Matcher::matches).map(key -> key.group(1)).distinct().toList();
     }
 
     StoreSettings store() {
