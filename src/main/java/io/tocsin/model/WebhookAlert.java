@@ -16,6 +16,9 @@ public final class WebhookAlert {
     /** The type of the warning about refused bodies. Its subject is the name of the webhook. */
     public static final String REFUSED = "refused_webhook_body";
 
+    /** The entry of the context that has {@link WebhookMessage.Content#group}. */
+    public static final String GROUP = "group";
+
     private static final String UNCONFIRMED = ", and nothing has confirmed a repair";
 
     private WebhookAlert() {}
@@ -28,6 +31,16 @@ public final class WebhookAlert {
     /** Whether a webhook has raised an alert. Its type does not tell, as an alert of Prometheus may have any. */
     public static boolean is(Alert alert) {
         return alert.symptom().rules().contains(RULE);
+    }
+
+    /**
+     * What the alerts of a group share beside type and cluster. All alerts of a webhook have one type, so the group that it has read from
+     * the body counts, unless the route has one.
+     *
+     * @param ofRoute as {@link Route#group}
+     */
+    public static String group(Alert alert, String ofRoute) {
+        return ofRoute.isEmpty() && is(alert) && alert.symptom().context().get(GROUP) instanceof String own ? "(" + own + ")" : ofRoute;
     }
 
     /** Why an alert has ended whose sender has sent no end in this time. */

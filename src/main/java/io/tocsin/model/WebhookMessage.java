@@ -17,6 +17,12 @@ import java.util.Map;
 public record WebhookMessage(
         String webhook, Map<String, String> fixedLabels, Kind kind, String key, Instant time, Content content) {
 
+    /**
+     * The reason with which an owner refuses a message that it has carried out but not stored. Members of other releases send these very
+     * words, under the same code as refusals without an effect.
+     */
+    public static final String NOT_STORED = "the store is unavailable";
+
     public WebhookMessage {
         fixedLabels = Map.copyOf(fixedLabels);
     }
@@ -41,6 +47,7 @@ public record WebhookMessage(
      * @param labels all of them, the fixed ones included
      * @param link an {@code https} address at the sender; null if there is none
      * @param endsAfter how long it stays open without a further start; null for no limit
+     * @param group alerts of the webhook are notified together only if they have the same; null for none
      */
     public record Content(
             String message,
@@ -48,9 +55,15 @@ public record WebhookMessage(
             String node,
             Map<String, String> labels,
             String link,
-            Duration endsAfter) {
+            Duration endsAfter,
+            String group) {
         public Content {
             labels = Map.copyOf(labels);
+        }
+
+        /** Without a group. */
+        public Content(String message, Severity severity, String node, Map<String, String> labels, String link, Duration endsAfter) {
+            this(message, severity, node, labels, link, endsAfter, null);
         }
     }
 

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What becomes of the messages of an incoming webhook. No rule here raises its alerts. */
 class WebhookAlertsTest {
@@ -65,6 +67,7 @@ class WebhookAlertsTest {
     private String webhook = "aws";
     private Severity severity = Severity.CRITICAL;
     private String node;
+    private String group;
     private Duration endsAfter;
 
     @BeforeAll
@@ -95,7 +98,7 @@ class WebhookAlertsTest {
 
     /** @param time by the clock of the sender; null for none */
     private String start(int second, String key, Instant time) {
-        Content content = new Content(key + " is failing since " + second, severity, node, FIXED, null, endsAfter);
+        Content content = new Content(key + " is failing since " + second, severity, node, FIXED, null, endsAfter, group);
         return post(second, new WebhookMessage(webhook, FIXED, Kind.START, key, time, content));
     }
 
@@ -388,7 +391,7 @@ class WebhookAlertsTest {
     }
 
     @Test
-    void oneCriticalAlertCountsTheKeysBeyondTheLimitUntilTheLastHasEnded() {
+    void oneAlertCountsTheKeysBeyondTheLimitUntilTheLastHasEnded() {
         severity = Severity.INFO;
         for (int i = 0; i < 10_000; i++) {
             start(0, "k" + i, at(0));
@@ -397,8 +400,8 @@ class WebhookAlertsTest {
         assertThat(end(1, "k500", at(1))).isEqualTo("ended");
         fixture.restart(2);
 
-        assertThat(fixture.alerts()).hasSize(501);
-        assertThat(fixture.notified(TYPE)).containsExactly("pagerduty FIRED");
+        assertThat(fixture.alerts()).hasSize(501).allMatch(alert -> alert.severity() == Severity.INFO);
+        assertThat(fixture.notified(TYPE)).isEmpty();
         assertThat(withSubject("(further alerts)").message()).contains("over 500 open alerts: 9499 counted");
         for (int i = 501; i < 9_999; i++) {
             end(3, "k" + i, at(3));
@@ -424,6 +427,70 @@ class WebhookAlertsTest {
         fixture.resolve(320, further);
         start(330, "after the resolution", null);
         assertThat(withSubject("(further alerts)").message()).contains(": 1 counted", "after the resolution");
+    }
+
+    @Test
+    void countHasTheSeverityOfItsWorstKeyAndARiseNotifiesDespiteAnAcknowledgement() {
+        for (int i = 0; i < 500; i++) {
+            start(0, "k" + i, null);
+        }
+        severity = Severity.WARNING;
+        start(100, "slow", null);
+        String further = withSubject("(further alerts)").id();
+        assertThat(last().alertId()).isNotEqualTo(further);
+        fixture.acknowledge(101, further, null);
+
+        severity = Severity.CRITICAL;
+        start(102, "down", null);
+        assertThat(last().alertId()).isEqualTo(further);
+        assertThat(last().nextAttemptAt()).isEqualTo(at(102));
+        assertThat(last().alert().acknowledged()).isFalse();
+
+        fixture.acknowledge(110, further, null);
+        fixture.restart(120);
+        severity = Severity.INFO;
+        start(500, "remark", null);
+        assertThat(withSubject("(further alerts)")).returns(true, Alert::acknowledged).returns(Severity.CRITICAL, Alert::severity);
+        end(510, "down", null);
+        assertThat(withSubject("(further alerts)").severity()).isEqualTo(Severity.WARNING);
+    }
+
+    private void startTwoOfOnePolicyAndOneOfAnother() {
+        group = "memory";
+        start(1, "a", null);
+        start(2, "b", null);
+        group = "errors";
+        start(3, "c", null);
+    }
+
+    @Test
+    void onlyAlertsOfOneGroupShareAnIncident() {
+        fixture.keepIncidents(0, "pagerduty");
+        startTwoOfOnePolicyAndOneOfAnother();
+
+        assertThat(withSubject("a").incidentId()).isEqualTo(withSubject("b").incidentId()).isNotEqualTo(withSubject("c").incidentId());
+    }
+
+    @Test
+    void onlyAlertsOfOneGroupWaitForACommonMessage() {
+        fixture.keepIncidents(0);
+        startTwoOfOnePolicyAndOneOfAnother();
+
+        assertThat(fixture.notifications).extracting(Notification::nextAttemptAt).containsExactly(at(1), at(31), at(3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 2", "webhook, 1", "none, 3"})
+    void groupByOfARowReplacesTheGroupOfTheBody(String groupBy, int incidents) throws Exception {
+        try (RuleSet table = RuleSet.of(
+                Map.of("site/own.drl", OWN, "routing/own.csv", "labels,receivers,group_by\nwebhook=aws,pagerduty," + groupBy + "\n"))) {
+            fixture.restart(0, table);
+            fixture.keepIncidents(0, "pagerduty");
+            startTwoOfOnePolicyAndOneOfAnother();
+
+            assertThat(fixture.alerts().stream().map(Alert::incidentId).distinct()).hasSize(incidents);
+            fixture.restart(10, rules);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.lane;
 
+import io.tocsin.model.WebhookMessage;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.TelemetryBatch;
@@ -421,7 +422,7 @@ public final class LaneVerticle extends VerticleBase {
                     }
                     if (posted && done.result()) {
                         // it has been notified, but a crash would lose it, and its sender says it only once
-                        return Refusals.failed(Failure.BUSY, "the store is unavailable");
+                        return Refusals.failed(Failure.BUSY, WebhookMessage.NOT_STORED);
                     }
                     return result[0].reason() == null
                             ? Future.succeededFuture(result[0].reply(done.result()))

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.plan;
 
+import io.tocsin.model.WebhookAlert;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
@@ -134,9 +135,10 @@ public final class MessageGroups {
     private Notification inBatch(Notification one, Route route) {
         Duration within = route.grouping();
         Instant now = one.createdAt();
-        String group = route.group().isEmpty()
+        String present = WebhookAlert.group(one.alert(), route.group());
+        String group = present.isEmpty()
                 ? ""
-                : groups.computeIfAbsent(List.of(one.receiver(), one.alertId()), any -> route.group());
+                : groups.computeIfAbsent(List.of(one.receiver(), one.alertId()), any -> present);
         List<String> key = key(one, group);
         announced
                 .computeIfAbsent(key, any -> new Announced(within, new HashSet<>()))

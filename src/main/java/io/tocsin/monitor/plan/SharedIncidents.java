@@ -1,5 +1,6 @@
 package io.tocsin.monitor.plan;
 
+import io.tocsin.model.WebhookAlert;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertPhase;
@@ -157,7 +158,7 @@ public final class SharedIncidents {
         // at a receiver of its own, the incident can be acknowledged while it goes on elsewhere
         List<Object> key = List.of(
                 alert.alertType(),
-                routes.stream().map(route -> route.receiver() + route.group()).collect(Collectors.toSet()));
+                routes.stream().map(route -> route.receiver() + WebhookAlert.group(alert, route.group())).collect(Collectors.toSet()));
         Latest last = latest.get(key);
         Members group = last == null ? null : members.get(last.incident);
         if (group != null

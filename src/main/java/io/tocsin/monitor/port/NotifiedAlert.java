@@ -1,5 +1,6 @@
 package io.tocsin.monitor.port;
 
+import io.tocsin.model.WebhookAlert;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Headline;
 import io.tocsin.model.Life;
@@ -52,7 +53,7 @@ public record NotifiedAlert(
         return new NotifiedAlert(
                 alert.id(),
                 namedAs,
-                String.join("\n", alert.cluster(), alert.alertType(), groupBy),
+                String.join("\n", alert.cluster(), alert.alertType(), WebhookAlert.group(alert, groupBy)),
                 groupWait.compareTo(LEAST_WITHIN) > 0 ? groupWait : LEAST_WITHIN,
                 Text.cut(Headline.of(alert), TITLE),
                 alert.severity(),

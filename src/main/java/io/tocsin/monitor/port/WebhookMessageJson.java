@@ -32,6 +32,7 @@ final class WebhookMessageJson {
                         .put("node", content.node())
                         .put("labels", write(content.labels()))
                         .put("link", content.link())
+                        .put("group", content.group())
                         .put("ends_after", Objects.toString(content.endsAfter(), null));
     }
 
@@ -62,7 +63,8 @@ final class WebhookMessageJson {
                 json.getValue("node") instanceof String node ? node : null,
                 labels(json, "labels"),
                 json.getValue("link") instanceof String link ? link : null,
-                json.getValue("ends_after") instanceof String after ? Duration.parse(after) : null);
+                json.getValue("ends_after") instanceof String after ? Duration.parse(after) : null,
+                json.getValue("group") instanceof String group ? group : null);
     }
 
     private static Map<String, String> labels(JsonObject json, String field) {

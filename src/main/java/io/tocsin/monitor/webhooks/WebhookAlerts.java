@@ -204,8 +204,13 @@ public final class WebhookAlerts implements AlertFollower {
         AlertKey further = furtherOf(counted.key());
         boolean fits = isIn(keys.get(counted.key()), State.COUNTED)
                 || keys.count(further.alertType(), State.COUNTED) < MOST_COUNTED;
-        // one entry stands for all keys that do not fit; no end matches it, so a person has to resolve the alert
-        keys.put(fits ? counted : new LatestMessage(further, State.COUNTED, null, Severity.CRITICAL, now, null));
+        LatestMessage rest = keys.get(further);
+        if (fits) {
+            keys.put(counted);
+        } else if (rest == null || rest.severity().compareTo(counted.severity()) < 0) {
+            // one entry stands for all keys that do not fit; no end matches it, so a person has to resolve the alert
+            keys.put(new LatestMessage(further, State.COUNTED, null, counted.severity(), now, null));
+        }
         Life life = raise(
                 further,
                 further(further, message.fixedLabels(), message.content().message()),
@@ -214,14 +219,17 @@ public final class WebhookAlerts implements AlertFollower {
             forgetCounted(further);
             return Outcome.OFF;
         }
-        notifyAgain(life, WAVE, "another alert has started", now);
+        // a less severe key would page with the severity of one that is acknowledged
+        if (counted.severity() == keys.worst(further.alertType(), State.COUNTED)) {
+            notifyAgain(life, WAVE, "another alert has started", now);
+        }
         return Outcome.COUNTED;
     }
 
     private Standing further(AlertKey further, Map<String, String> labels, String latest) {
         int count = keys.count(further.alertType(), State.COUNTED);
         return WebhookFindings.further(
-                further, labels, MOST_OPEN, (keys.get(further) == null ? "" : "at least ") + count, latest);
+                further, labels, keys.worst(further.alertType(), State.COUNTED), MOST_OPEN, (keys.get(further) == null ? "" : "at least ") + count, latest);
     }
 
     /** Has the alert that counts keys follow when one has left, and ends it with the last. The loop has to settle afterwards. */

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.webhooks;
 
+import io.tocsin.model.Severity;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Finding;
@@ -26,19 +27,21 @@ final class WebhookFindings {
         return standing(about(key, content.node(), content.labels())
                 .severity(content.severity(), content.message())
                 .context("source_url", content.link())
+                .context(WebhookAlert.GROUP, content.group())
                 .runbook(RUNBOOK));
     }
 
     /**
      * Counts the keys that have no alert of their own.
      *
+     * @param worst the highest severity among them
      * @param count how many there are, in words
      * @param latest the message of the latest one
      */
-    static Standing further(AlertKey key, Map<String, String> labels, int listed, String count, String latest) {
+    static Standing further(AlertKey key, Map<String, String> labels, Severity worst, int listed, String count, String latest) {
         String shown = Text.cut(latest, LONGEST_LATEST);
         return standing(about(key, null, labels)
-                .critical("webhook " + labels.get(WebhookAlert.LABEL) + " has over " + listed + " open alerts: " + count
+                .severity(worst, "webhook " + labels.get(WebhookAlert.LABEL) + " has over " + listed + " open alerts: " + count
                         + " counted but not listed, the latest being \"" + shown + '"')
                 .context(LATEST, shown)
                 .runbook(RUNBOOK + "#further-alerts"));

@@ -74,6 +74,14 @@ public final class WebhookKeys {
                 .sum();
     }
 
+    /** The highest severity among those; the lowest of all if there is none. */
+    Severity worst(String alertType, State state) {
+        return Arrays.stream(Severity.values())
+                .filter(severity -> counts.containsKey(new Group(alertType, state, severity)))
+                .max(Comparator.naturalOrder())
+                .orElse(Severity.INFO);
+    }
+
     /** A copy of the keys of one webhook. */
     List<LatestMessage> all(String alertType) {
         return latest.values().stream()
