@@ -1,5 +1,6 @@
 package io.tocsin.collect.webhook;
 
+import java.util.Objects;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.CollectorContext;
@@ -62,6 +63,7 @@ public final class WebhookVerticle extends VerticleBase {
     private final Routes routes;
     private final CollectorContext collector;
     private final BodyLimit limit;
+    private final MessageQueue queue;
     private volatile Map<String, IncomingWebhook> configured = Map.of();
     private final DurationUpdates durations = new DurationUpdates(this::withAddress, this::toOwner);
     private Runnable removeRoutes = () -> {};
@@ -77,6 +79,7 @@ public final class WebhookVerticle extends VerticleBase {
         this.routes = routes;
         this.collector = collector;
         this.limit = BodyLimit.shared(JsonBody.MOST_BYTES, null, collector.bodyBytes());
+        this.queue = new MessageQueue(member.owner(), collector.clock(), this::dropped);
     }
 
     /** Reads bodies by other settings from now on. The alerts of a webhook that is left out stay as they are. Any thread. */
@@ -110,6 +113,7 @@ public final class WebhookVerticle extends VerticleBase {
     public Future<?> stop() {
         removeRoutes.run();
         stopDurations.run();
+        queue.close();
         return Future.succeededFuture();
     }
 
@@ -192,7 +196,7 @@ public final class WebhookVerticle extends VerticleBase {
     }
 
     private Future<JsonObject> send(WebhookMessage message) {
-        return toOwner(message).compose(this::ifLasting).onSuccess(stored -> failing = false);
+        return allUpgraded().compose(all -> queue.send(message)).compose(this::ifLasting).onSuccess(stored -> failing = false);
     }
 
     /** On a temporary copy a body is carried out, so that it pages, but its sender is not told that it is safe. */
@@ -202,11 +206,25 @@ public final class WebhookVerticle extends VerticleBase {
                 : Future.succeededFuture(answer);
     }
 
-    /** All members must know webhooks, and not only the present owner, as any may be the next. */
     private Future<JsonObject> toOwner(WebhookMessage message) {
-        return member.older()
-                .require(List.of(Feature.INCOMING_WEBHOOKS))
-                .compose(allUpgraded -> member.owner().apply(message));
+        return allUpgraded().compose(all -> member.owner().apply(message));
+    }
+
+    /** All members must know webhooks, and not only the present owner, as any may be the next. */
+    private Future<Void> allUpgraded() {
+        return member.older().require(List.of(Feature.INCOMING_WEBHOOKS));
+    }
+
+    /** Each one is logged, as this line may be all that is left of a page. */
+    private void dropped(WebhookMessage message, String reason) {
+        count("dropped");
+        log.error(
+                LogFamily.FAILURE,
+                "❌ a body for the webhook {} is dropped, as {}; it was the {} of {}",
+                message.webhook(),
+                reason,
+                message.kind().wire(),
+                Objects.toString(message.key(), "a body that does not fit"));
     }
 
     private void fail(RoutingContext ctx, String name, Throwable failure) {

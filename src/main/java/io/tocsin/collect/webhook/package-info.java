@@ -8,6 +8,7 @@
  *   <li>{@link BodyReader} says what a body {@linkplain Meaning means}, by a pure function that the command line uses too.
  *   <li>{@link WebhookAddresses} keeps the secrets, {@link AddressRoutes} shows them to administrators, and {@link WebhookVerticle} serves
  *       the addresses.
+ *   <li>{@link MessageQueue} keeps what the owner cannot take yet.
  * </ul>
  */
 package io.tocsin.collect.webhook;

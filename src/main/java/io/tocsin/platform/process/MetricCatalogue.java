@@ -64,7 +64,7 @@ public final class MetricCatalogue {
             tocsin_watch_claims_failed_total | Failed attempts to become the owner of a cluster; they are repeated |
             tocsin_watch_failures_total | Failed evaluation steps; the cluster restarts from the store |
             tocsin_watchdog_total | Heartbeats of the watchdog; stuck: a reading did not pass through Tocsin; elsewhere: another member sends; undelivered: a critical alert reaches nobody | outcome=elsewhere,failed,sent,stuck,undelivered
-            tocsin_webhook_bodies_total | Bodies that were posted to incoming webhooks with the right secret, by what became of them | outcome=counted,ended,failed,ignored,not_open,off,outdated,refused,repeated,started,subscription,updated
+            tocsin_webhook_bodies_total | Bodies that were posted to incoming webhooks with the right secret, by what became of them | outcome=counted,dropped,ended,failed,ignored,not_open,off,outdated,refused,repeated,started,subscription,updated
             tocsin_why_not_refused_total | Refused why-not requests | reason=too many wait
             """;
 
