@@ -391,18 +391,21 @@ configuration:
           preset: {one_of: [cloudwatch, azure, azure-activity, google, sentry], example: cloudwatch, about: "gives the keys below that are not set"}
           key: {list: or_one, example: /incident/id, about: "tells the alerts of the webhook apart; or preset"}
           message: {list: or_one, example: /incident/title, otherwise: the key, about: what the alert says}
+          details: {list: or_one, example: /incident/reason, about: "each one that finds something is added to the message"}
           severity:
             {list: or_one, example: /incident/level, otherwise: critical, about: "also a fixed one: critical, warning or info"}
           node: {list: or_one, example: /incident/host, about: "node of the alert, also a fixed one"}
           link: {list: or_one, example: /incident/url, about: https address of the alert at its sender}
           time: {list: or_one, example: /incident/updated_at, about: "when it happened, so that an older body is ignored"}
+          group: {list: or_one, example: /incident/rule, about: "only alerts with the same one share a message or an incident"}
           labels:
             {type: map, example: {team: billing}, pattern: '[a-zA-Z_]\w*', about: "of its alerts, each fixed or a pointer",
              invalid: "is not a label name; allowed: letters, digits and _"}
           started_if:
-            {type: json, example: {/incident/state: open}, otherwise: every body that is no end,
-             about: "pointers, each with a value or a list of values"}
-          ended_if: {type: json, example: {/incident/state: closed}, about: the same for the end of an alert}
+            {type: json, list: or_one, example: {/incident/state: open}, otherwise: every body that is no end,
+             about: "pointers, each with a value or a list of values; or a list of such conditions, of which one has to hold"}
+          ended_if: {type: json, list: or_one, example: {/incident/state: closed}, about: the same for the end of an alert}
+          ignored_if: {type: json, list: or_one, example: {/incident/kind: comment}, about: the same for a body that is to start nothing}
           ends_after:
             {type: duration, min: 1m, max: 366d, example: 4h, otherwise: never,
              about: "ends an alert so long after its latest start, for a sender that sends no end"}

@@ -128,6 +128,7 @@ final class WebhookPreviewCommand extends Subcommand {
             Json.putIfSet(fields, "node", content.node());
             new TreeMap<>(content.labels()).forEach(fields.putObject("labels")::put);
             Json.putIfSet(fields, "link", content.link());
+            Json.putIfSet(fields, "group", content.group());
             Json.putIfSet(
                     fields, "ends_after", content.endsAfter() == null ? null : Text.duration(content.endsAfter()));
         }

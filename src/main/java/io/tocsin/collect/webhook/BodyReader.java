@@ -34,6 +34,9 @@ public final class BodyReader {
     @Limit("characters of a node or label that an incoming webhook takes from a body")
     private static final int LONGEST_NAME = 256;
 
+    /** The parts of a message that is too long are shortened in steps of so many characters. */
+    private static final int CUT_BY = 50;
+
     private static final Pattern BLANKS = Pattern.compile("\\s++");
 
     private final IncomingWebhook webhook;
@@ -58,6 +61,9 @@ public final class BodyReader {
 
     private Meaning meaning() {
         boolean ends = webhook.endedIf().holdsFor(body);
+        if (!ends && webhook.ignoredIf().holdsFor(body)) {
+            return nothing(Stream.of(webhook.ignoredIf()));
+        }
         if (!ends && webhook.startedIf().isSet() && !webhook.startedIf().holdsFor(body)) {
             return neither();
         }
@@ -85,7 +91,11 @@ public final class BodyReader {
         if (!missing.isEmpty()) {
             throw new UnfitBodyException("its state is missing: " + Field.whyNothingAt(missing, body));
         }
-        return new Meaning.Nothing(Stream.of(webhook.startedIf(), webhook.endedIf())
+        return nothing(Stream.of(webhook.startedIf(), webhook.endedIf()));
+    }
+
+    private Meaning nothing(Stream<Condition> asked) {
+        return new Meaning.Nothing(asked
                         .flatMap(condition -> condition.foundIn(body))
                         .distinct()
                         .collect(Collectors.joining(" and "))
@@ -113,12 +123,37 @@ public final class BodyReader {
         Map<String, String> labels = new HashMap<>(webhook.fixedLabels());
         webhook.labels().forEach((name, field) -> name(field).ifPresent(value -> labels.putIfAbsent(name, value)));
         return new Content(
-                line(message, LONGEST_MESSAGE),
+                withDetails(message),
                 severity,
                 name(fields.node()).orElse(null),
                 labels,
                 link,
-                webhook.endsAfter());
+                webhook.endsAfter(),
+                name(fields.group()).orElse(null));
+    }
+
+    /** {@code message: detail; detail}. If that is too long, the longest parts are cut, so a long description costs no other part. */
+    private String withDetails(String message) {
+        List<String> parts = Stream.concat(Stream.of(message), webhook.fields().details().listedIn(body))
+                .map(part -> line(part, LONGEST_MESSAGE))
+                .distinct()
+                .toList();
+        int longest = LONGEST_MESSAGE;
+        while (longest > CUT_BY && joined(parts, longest).length() > LONGEST_MESSAGE) {
+            longest -= CUT_BY;
+        }
+        return Text.cut(joined(parts, longest), LONGEST_MESSAGE);
+    }
+
+    private static String joined(List<String> parts, int longest) {
+        StringBuilder text = new StringBuilder(Text.cut(parts.get(0), longest));
+        for (int i = 1; i < parts.size(); i++) {
+            if (!text.isEmpty() && text.charAt(text.length() - 1) == '.') {
+                text.setLength(text.length() - 1);
+            }
+            text.append(i == 1 ? ": " : "; ").append(Text.cut(parts.get(i), longest));
+        }
+        return text.toString();
     }
 
     private Optional<String> name(Field field) {

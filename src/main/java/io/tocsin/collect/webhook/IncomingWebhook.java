@@ -10,6 +10,7 @@ import java.util.Map;
  *
  * @param labels by their names
  * @param startedIf if it is not set, every body that does not end an alert starts one
+ * @param ignoredIf keeps a body from starting an alert
  * @param endsAfter how long an alert stays open without a further start; null for no limit
  */
 public record IncomingWebhook(
@@ -18,6 +19,7 @@ public record IncomingWebhook(
         Map<String, Field> labels,
         Condition startedIf,
         Condition endedIf,
+        Condition ignoredIf,
         Duration endsAfter) {
 
     public IncomingWebhook {
@@ -25,7 +27,7 @@ public record IncomingWebhook(
     }
 
     /** Where a body has the parts of an alert. Only the key is always set. */
-    record Fields(Field key, Field message, Field severity, Field node, Field link, Field time) {}
+    record Fields(Field key, Field message, Field details, Field severity, Field node, Field link, Field time, Field group) {}
 
     /** The labels that do not depend on a body, with the name of the webhook. */
     Map<String, String> fixedLabels() {

@@ -1,5 +1,6 @@
 package io.tocsin.collect.webhook;
 
+import java.util.Collections;
 import io.tocsin.collect.webhook.Field.Choice;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
@@ -37,6 +38,9 @@ public final class IncomingWebhookReader {
     private static final Set<String> RESERVED_LABELS =
             Set.of(WebhookAlert.LABEL, "alertname", "cluster", "node", "severity", "subject");
 
+    /** These keys of a preset complete another of its keys, and do not apply to an entry that replaces that one. */
+    private static final Map<String, String> COMPLETES = Map.of("details", "message", "ignored_if", "started_if");
+
     private final ConfigSection entry;
 
     /** Null if the entry names none. */
@@ -72,10 +76,12 @@ public final class IncomingWebhookReader {
         IncomingWebhook.Fields fields = new IncomingWebhook.Fields(
                 field("key", IncomingWebhookReader::withPointer),
                 field("message", IncomingWebhookReader::message),
+                field("details", IncomingWebhookReader::message),
                 field("severity", IncomingWebhookReader::severity),
                 field("node", Choice::parse),
                 field("link", IncomingWebhookReader::link),
-                field("time", IncomingWebhookReader::withPointer));
+                field("time", IncomingWebhookReader::withPointer),
+                field("group", Choice::parse));
         if (fields.key().choices().isEmpty() && entry.isValid("key") && !entry.has("preset")) {
             entry.problem("set preset, such as cloudwatch, or key, such as /incident/id");
         }
@@ -85,11 +91,12 @@ public final class IncomingWebhookReader {
                 labels(),
                 condition("started_if"),
                 condition("ended_if"),
+                condition("ignored_if"),
                 giving("ends_after").value("ends_after"));
     }
 
     private ConfigSection giving(String key) {
-        return preset == null || entry.has(key) ? entry : preset;
+        return preset == null || entry.has(key) || entry.has(COMPLETES.getOrDefault(key, key)) ? entry : preset;
     }
 
     private Field field(String key, Function<String, Choice> parser) {
@@ -146,33 +153,45 @@ public final class IncomingWebhookReader {
 
     private Condition condition(String key) {
         ConfigSection section = giving(key);
-        Map<String, List<String>> values = new LinkedHashMap<>();
-        if (section.node(key) instanceof YamlNode.Mapping written) {
-            // only to mark the key as read: it would turn the text "no" into false
-            section.value(key);
-            written.entries().forEach((pointer, one) -> {
-                List<String> texts = texts(one.value());
-                if (!pointer.startsWith("/")) {
-                    section.problem(one.key(), key, noPointer(pointer));
-                } else if (texts.isEmpty()) {
-                    section.problem(
-                            one.key(),
-                            key,
-                            Text.clean(pointer) + " needs a value or a list, such as [closed, resolved]");
-                } else {
-                    values.put(pointer, texts);
-                }
-            });
-            section.show(key, values);
-        } else if (section.has(key)) {
-            section.problem(key, "expected a pointer with its value, such as {/incident/state: closed}");
+        List<YamlNode> written = items(section.node(key)).toList();
+        if (!written.stream().allMatch(YamlNode.Mapping.class::isInstance)) {
+            if (section.has(key)) {
+                section.problem(key, "expected a pointer with its value, such as {/incident/state: closed}, or a list of these");
+            }
+            return new Condition(List.of());
         }
-        return new Condition(values);
+        // only to mark the key as read: it would turn the text "no" into false
+        section.value(key);
+        List<Map<String, List<String>>> alternatives = written.stream()
+                .map(one -> alternative(section, key, (YamlNode.Mapping) one))
+                .toList();
+        section.show(key, alternatives.size() == 1 ? alternatives.get(0) : alternatives);
+        // an empty one would hold for every body
+        return new Condition(alternatives.stream().filter(one -> !one.isEmpty()).toList());
+    }
+
+    private static Map<String, List<String>> alternative(ConfigSection section, String key, YamlNode.Mapping written) {
+        Map<String, List<String>> values = new LinkedHashMap<>();
+        written.entries().forEach((pointer, one) -> {
+            List<String> texts = texts(one.value());
+            if (!pointer.startsWith("/")) {
+                section.problem(one.key(), key, noPointer(pointer));
+            } else if (texts.isEmpty()) {
+                section.problem(one.key(), key, Text.clean(pointer) + " needs a value or a list, such as [closed, resolved]");
+            } else {
+                values.put(pointer, texts);
+            }
+        });
+        return Collections.unmodifiableMap(values);
+    }
+
+    private static Stream<YamlNode> items(YamlNode node) {
+        return node instanceof YamlNode.Sequence list ? list.items().stream() : Stream.of(node);
     }
 
     /** Empty unless it is a value, or a list of nothing but values. */
     private static List<String> texts(YamlNode node) {
-        List<String> texts = (node instanceof YamlNode.Sequence list ? list.items().stream() : Stream.of(node))
+        List<String> texts = items(node)
                 .map(item -> item instanceof YamlNode.Scalar leaf
                         ? Objects.toString(leaf.text(), "").strip()
                         : "")

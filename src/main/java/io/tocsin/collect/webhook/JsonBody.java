@@ -1,5 +1,7 @@
 package io.tocsin.collect.webhook;
 
+import java.util.ArrayList;
+import java.util.Objects;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
@@ -13,7 +15,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.tocsin.model.FileText;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
@@ -27,7 +28,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * A parsed body, in which JSON pointers (RFC 6901) find values. A pointer also leads into a text that is JSON itself, so
- * {@code /Message/AlarmName} finds the name of an alarm in a notification of SNS. Not thread-safe.
+ * {@code /Message/AlarmName} finds the name of an alarm in a notification of SNS, and into a {@link ResourceName}. Not thread-safe.
  */
 final class JsonBody {
     /** SNS and Azure send 256 KB at most, which escapes can double. */
@@ -57,7 +58,7 @@ final class JsonBody {
 
     private final JsonNode root;
 
-    /** The texts into which a pointer has led, parsed; a missing node for one that is no JSON. */
+    /** The texts into which a pointer has led, parsed; a missing node for one that has no parts. */
     private final Map<JsonNode, JsonNode> inner = new IdentityHashMap<>();
 
     private JsonBody(JsonNode root) {
@@ -120,10 +121,38 @@ final class JsonBody {
 
     /** The text, number or truth value at a pointer, without blanks around it; null for anything else, and for a blank text. */
     String text(String pointer) {
+        return text(nodeAt(pointer));
+    }
+
+    /**
+     * As {@link #text}, but an object or array gives its values: {@code disk=C, host=a}. Clouds write a dimension as {@code {"name":
+     * "disk", "value": "C"}}, which reads the same. Deeper levels are left out.
+     */
+    String listing(String pointer) {
+        JsonNode node = nodeAt(pointer);
+        List<String> items = new ArrayList<>();
+        if (node.isArray()) {
+            node.forEach(item -> items.add(item.isObject() ? pair(text(item.path("name")), item.path("value")) : text(item)));
+        } else {
+            node.properties().forEach(one -> items.add(pair(one.getKey(), one.getValue())));
+        }
+        items.removeIf(Objects::isNull);
+        return items.isEmpty() ? text(node) : String.join(", ", items);
+    }
+
+    private static String pair(String name, JsonNode value) {
+        return name == null || text(value) == null ? null : name + "=" + text(value);
+    }
+
+    private JsonNode nodeAt(String pointer) {
         JsonNode node = root;
         for (JsonPointer rest = JsonPointer.compile(pointer); !rest.matches(); rest = rest.tail()) {
             node = child(node, rest);
         }
+        return node;
+    }
+
+    private static String text(JsonNode node) {
         String text = node.isValueNode() && !node.isNull() ? FileText.value(node.asText()) : "";
         return text.isEmpty() ? null : text;
     }
@@ -140,7 +169,7 @@ final class JsonBody {
                     try {
                         return parse(text.asText());
                     } catch (UnfitBodyException plainText) {
-                        return MissingNode.getInstance();
+                        return ResourceName.parts(text.asText());
                     }
                 });
     }

@@ -195,9 +195,10 @@ final class ValueReader {
     }
 
     private Object json() {
-        if (section.node(name) instanceof YamlNode.Mapping keys) {
+        YamlNode written = section.node(name);
+        if (written instanceof YamlNode.Mapping || key.has(LIST) && written instanceof YamlNode.Sequence) {
             section.show(name, HIDDEN);
-            return typed(keys);
+            return typed(written);
         }
         if (section.isSet(name)) {
             section.wrongForm(name, "expected keys below it, such as {project: OPS}");

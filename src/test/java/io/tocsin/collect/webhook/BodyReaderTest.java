@@ -55,7 +55,7 @@ class BodyReaderTest {
     @CsvSource(delimiter = '|', textBlock = """
             cloudwatch | cloudwatch   | Checkout returns errors: Threshold Crossed | 2026-03-02T09:00:12.345Z
             azure      | azure        | Orders database is busy: CPU above 95 %    | 2026-03-02T09:00:12.3456789Z
-            azure-activity | azure-activity | Machines are healthy: Unavailable, Host failure | 2026-03-02T09:00:12.304Z
+            azure-activity | azure-activity | Machines are healthy: Unavailable; Host failure | 2026-03-02T09:00:12.304Z
             google     | google       | Search disk fills up: Disk utilization     | 2026-03-02T09:00:12Z
             sentry     | sentry       | Payment errors: 250 events                 | 2026-03-02T09:00:12Z
             sentry     | sentry-issue | TypeError: cart is undefined               | 2026-03-02T09:00:12.677Z
@@ -70,6 +70,132 @@ class BodyReaderTest {
         assertThat(start.message().time()).isEqualTo(time);
         assertThat(end.kind()).isEqualTo(Kind.END);
         assertThat(end.key()).isEqualTo(start.message().key());
+    }
+
+    /** Checks what a body is with each of some values, which commas separate. */
+    private void assertEachIs(String expected, String preset, String values, String body) throws Exception {
+        IncomingWebhook webhook = webhook("{preset: " + preset + "}");
+        for (String value : values.split(", ")) {
+            Meaning meaning = BodyReader.read(webhook, body.replace("VALUE", value).getBytes(UTF_8), UnaryOperator.identity());
+            String found = "nothing";
+            if (meaning instanceof Meaning.Change change) {
+                found = change.message().kind() == Kind.END ? "end" : change.message().content().severity().wire();
+            }
+            assertThat(found).as(value).isEqualTo(expected);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cloudwatch | ALARM       | critical | ALARM
+            cloudwatch | ALARM       | end      | OK
+            cloudwatch | ALARM       | nothing  | INSUFFICIENT_DATA
+            azure      | Fired       | end      | Resolved
+            azure      | Sev1        | critical | Sev0, Sev1, a new one
+            azure      | Sev1        | warning  | Sev2, Sev3
+            azure      | Sev1        | info     | Sev4
+            azure      | Platform    | critical | Platform, Log Alerts V2, Log Analytics, Application Insights, Prometheus, a new one
+            google     | open        | end      | closed
+            google     | No severity | critical | Critical, Error, No severity, a new one
+            google     | No severity | warning  | Warning
+            sentry     | critical    | critical | critical, open, triggered
+            sentry     | critical    | warning  | warning
+            sentry     | critical    | end      | resolved, archived, ignored
+            sentry     | critical    | nothing  | created, assigned, unresolved, updated, deleted, completed, root_cause_started, pr_created
+            """)
+    void presetKnowsEachStateOfItsService(String preset, String inSample, String expected, String values) throws Exception {
+        assertEachIs(expected, preset, values, sample(preset + "-start").replace(inSample, "VALUE"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            end      | error   | status_resolved, status_resolved_in_release, status_resolved_in_commit, status_resolved_by_age, status_ignored
+            critical | error   | status_unresolved, status_regression, status_escalating, a new one
+            warning  | warning | status_regression
+            critical | ''      | a new one
+            nothing  | error   | seer_root_cause_started, seer_root_cause_completed, seer_solution_started, seer_solution_completed
+            nothing  | error   | seer_coding_started, seer_coding_completed, seer_pr_created, seer_pr_ready_for_review
+            nothing  | error   | seer_pr_iteration_started, seer_pr_iteration_completed, appeared_in_pull_request
+            """)
+    void sentryPresetKnowsEachActivity(String expected, String level, String types) throws Exception {
+        assertEachIs(expected, "sentry", types, """
+                {"action": "triggered", "data": {"issue": {"id": "31", "level": "%s"}, "activity": {"type": "VALUE"}}}""".formatted(level));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            end      | VALUE    | currentHealthStatus | Available | Active, InProgress, Updated, Resolved
+            critical | Updated  | currentHealthStatus | VALUE     | Unavailable, Degraded, Unknown, a new one
+            critical | VALUE    | currentHealthStatus | Degraded  | Active, InProgress, Updated, a new one
+            end      | Resolved | currentHealthStatus | VALUE     | Unavailable, Degraded, Unknown
+            end      | Active   | stage               | VALUE     | Resolved, RCA, Complete, Canceled
+            critical | Active   | stage               | VALUE     | Active, Planned, InProgress, Rescheduled, a new one
+            critical | VALUE    | eventCategory       | Policy    | Started, Succeeded, Failed, Active
+            """)
+    void azureActivityPresetKnowsEachHealthAndStage(String expected, String status, String property, String value, String values)
+            throws Exception {
+        assertEachIs(expected, "azure-activity", values, """
+                {"data": {"essentials": {"alertId": "1", "monitorCondition": "Fired"},
+                          "alertContext": {"status": "%s", "properties": {"%s": "%s"}}}}""".formatted(status, property, value));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cloudwatch     | account 111122223333; region eu-central-1 | ?region=eu-central-1#alarmsV2:alarm/Checkout%20returns%20errors | AWS/ApplicationELB HTTPCode_Target_5XX_Count
+            azure          | Percentage CPU; value 98.5; threshold 95; subscription 0000 | /alertId/%2Fsubscriptions%2F | Orders database is busy
+            azure-activity | subscription 0000         | /alertId/%2Fsubscriptions%2F | Machines are healthy
+            google         | 94.000; project shop-prod | /incidents/0.k3x9shop01      | Search disk fills up
+            sentry         | project shop              | /rules/details/12/           | Payment errors
+            """)
+    void presetGivesThePlaceALinkAndAGroup(String preset, String text, String link, String group) throws Exception {
+        WebhookMessage.Content start = message("{preset: " + preset + "}", sample(preset + "-start")).content();
+
+        assertThat(start.message()).contains(text);
+        assertThat(start.link()).contains(link);
+        assertThat(start.group()).isEqualTo(group);
+    }
+
+    @Test
+    void onlyAContributorChangesTheKeyOfAnAlarm() throws Exception {
+        String arn = "arn:aws-cn:cloudwatch:cn-north-1:1:alarm:a&b";
+        String body = "{\"Message\": {\"AlarmArn\": \"" + arn + "\", \"AlarmName\": \"a&b\", \"NewStateValue\": \"ALARM\"%s}}";
+        WebhookMessage one = message(
+                "{preset: cloudwatch}", body.formatted(", \"AlarmContributorId\": \"7\", \"AlarmContributorAttributes\": {\"Queue\": \"mail\"}"));
+
+        assertThat(message("{preset: cloudwatch}", body.formatted("")).key()).isEqualTo(arn);
+        assertThat(one.key()).isEqualTo(arn + " 7");
+        assertThat(one.content().message()).isEqualTo("a&b: Queue=mail; region cn-north-1");
+        assertThat(one.content().group()).isEqualTo("a&b");
+        assertThat(one.content().link()).startsWith("https://console.amazonaws.cn/").endsWith("/a%26b");
+    }
+
+    @Test
+    void detailThatIsMissingOrHugeCostsNoOther() throws Exception {
+        String body = """
+                {"id": 1, "long": "%s", "empty": [], "dimensions": [{"name": "disk", "value": "C"}, {}, "b"]}""".formatted("x".repeat(9000));
+
+        assertThat(message("{key: /id, message: /title, details: [/none, /long, /empty, 'at {/dimensions}']}", body).content().message())
+                .startsWith("w reports 1: xxx")
+                .endsWith("…; at disk=C, b")
+                .hasSizeBetween(1900, 2000);
+    }
+
+    @Test
+    void ownMessageGetsNoDetailsOfThePreset() throws Exception {
+        assertThat(message("{preset: google, message: /incident/condition_name}", sample("google-start")).content().message())
+                .isEqualTo("Disk above 90 %");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "[]", "[{}]"})
+    void emptyConditionEndsNothing(String condition) throws Exception {
+        assertThat(message("{key: /id, ended_if: " + condition + "}", "{\"id\": 1}").kind()).isEqualTo(Kind.START);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"eusc-de-east-1.amazonaws.eu", "cn-northwest-1.amazonaws.com.cn", "us-gov-west-1.amazonaws.com"})
+    void eachPartitionOfAwsCanSubscribe(String host) throws Exception {
+        assertThat(read(OWN, sample("sns-subscription").replace("eu-central-1.amazonaws.com", host))).isInstanceOf(Meaning.Subscription.class);
     }
 
     @Test
@@ -213,6 +339,8 @@ class BodyReaderTest {
                 "https://sns.eu-central-1.amazonaws.com.example.org/",
                 "https://sns.eu-central-1.amazonaws.com@example.org/",
                 "https://sns.s3.amazonaws.com/",
+                "https://sns.s3.cn-north-1.amazonaws.com.cn/",
+                "https://sns.eusc-de-east-1.amazonaws.eu.example.org/",
                 "https://sns.s3-us-west-2.amazonaws.com/",
                 "https://example.org/https://sns.eu-central-1.amazonaws.com/"
             })
@@ -236,6 +364,9 @@ class BodyReaderTest {
             {key: /id, link: "http://a/{/id}"}   | or with https://
             {key: /id, ended_if: closed}         | w.ended_if: expected a pointer with its value
             {key: /id, ended_if: {state: ok}}    | w.ended_if: "state" is not a JSON pointer
+            {key: /id, ended_if: [{/a: b}, c]}   | w.ended_if: expected a pointer with its value
+            {key: /id, ignored_if: [{a: b}]}     | w.ignored_if: "a" is not a JSON pointer
+            {key: /id, details: reason}          | w.details: "reason" is not a JSON pointer
             {key: /id, started_if: {/state: []}} | /state needs a value or a list
             {key: /id, labels: {severity: /s}}   | w.labels.severity: is a label that Tocsin sets
             """)

@@ -25,6 +25,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -113,6 +114,31 @@ class IncomingWebhooksTest {
         assertThat(firing(tocsin.http())).isEmpty();
         assertThat(tocsin.http().metric("tocsin_webhook_bodies_total{outcome=\"ended\""))
                 .isEqualTo(4);
+    }
+
+    @Test
+    void goodNewsEndsOnlyItsOwnAlert() throws Exception {
+        LocalAppliance tocsin = member("one").start();
+        String aws = pathOf(tocsin, "cloudwatch");
+        String sentry = pathOf(tocsin, "sentry");
+        String resolution = """
+                {"action": "triggered", "data": {"issue": {"id": "31"}, "activity": {"type": "status_resolved"}}}""";
+
+        assertThat(outcome(tocsin, sentry, resolution)).isEqualTo("not_open");
+        assertThat(outcome(tocsin, sentry, sample("sentry-issue-start"))).isEqualTo("started");
+        assertThat(outcome(tocsin, sentry, resolution)).isEqualTo("ended");
+        assertThat(outcome(tocsin, aws, sample("cloudwatch-start"))).isEqualTo("started");
+        assertThat(outcome(tocsin, aws, ofContributor("cloudwatch-start", "1"))).isEqualTo("started");
+        assertThat(outcome(tocsin, aws, ofContributor("cloudwatch-start", "2"))).isEqualTo("started");
+        assertThat(outcome(tocsin, aws, ofContributor("cloudwatch-end", "1"))).isEqualTo("ended");
+        assertThat(tocsin.http().alerts("&state=firing"))
+                .extracting(alert -> alert.getString("subject").replaceFirst(".*:", ""))
+                .containsExactlyInAnyOrder("Checkout returns errors", "Checkout returns errors 2");
+    }
+
+    private static String ofContributor(String sample, String id) throws IOException {
+        JsonObject body = new JsonObject(sample(sample));
+        return body.put("Message", new JsonObject(body.getString("Message")).put("AlarmContributorId", id).encode()).encode();
     }
 
     @Test
@@ -227,6 +253,24 @@ class IncomingWebhooksTest {
                 .hasSize(1);
     }
 
+    /** Nothing else is in the cluster of the webhooks, so its monitor starts with the body, and has to wait for the store. */
+    @Test
+    @Slow
+    void bodyThatComesBeforeItsMonitorHasStartedPagesWithoutBeingRepeated() throws Exception {
+        LocalAppliance tocsin = member("one").set("collect.host.cluster=ops").withSkips().start();
+        String path = pathOf(tocsin, "sentry");
+        String body = sample("sentry-start");
+        try (StoreLock lock = StoreLock.on(tocsin.data().resolve("tocsin.db"))) {
+            CompletableFuture<Answer> answer = CompletableFuture.supplyAsync(() -> post(tocsin, path, body));
+            await().until(() -> tocsin.output().contains("cannot be written"));
+            tocsin.skipping(120).until(answer::isDone);
+            assertThat(answer.get().status()).isEqualTo(503);
+            lock.release();
+        }
+
+        await().until(() -> tocsin.output().contains("Payment errors: 250 events"));
+    }
+
     @Test
     void alertIsNotifiedOnATemporaryCopyOfTheStoreButItsSenderHasToRepeatIt() throws Exception {
         LocalAppliance tocsin = member("one").start();
@@ -282,7 +326,8 @@ class IncomingWebhooksTest {
         lost.stop();
 
         LocalAppliance restored = member("restored");
-        onFiles("restore", "restored");
+        Files.writeString(folder.resolve("restored/tocsin.yaml"), CONFIG.replace("own:", "added.later:"));
+        assertThat(onFiles("restore", "restored").err()).contains("since the backup: added.later, azure, cloudwatch, google, own, sentry;");
         restored.start();
         assertThat(restored.http().alerts("&state=firing"))
                 .extracting(alert -> alert.getString("id"))
@@ -292,7 +337,7 @@ class IncomingWebhooksTest {
         assertThat(firing(restored.http())).isEmpty();
     }
 
-    private void onFiles(String command, String member) {
+    private PackagedJar.Result onFiles(String command, String member) {
         Path home = folder.resolve(member);
         PackagedJar.Result result = LocalAppliance.command(
                 Map.of(),
@@ -302,6 +347,7 @@ class IncomingWebhooksTest {
                 "--rules=" + home.resolve("rules"),
                 "--data=" + home.resolve("data"));
         assertThat(result.code()).as(result.all()).isZero();
+        return result;
     }
 
     @Test
