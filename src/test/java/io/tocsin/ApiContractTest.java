@@ -195,6 +195,10 @@ class ApiContractTest {
                     .getJsonObject(0)
                     .getString("id");
         }
+        if (path.startsWith("/api/v1/pages/")) {
+            JsonObject page = JsonObject.of("to", "ann", "message", "help", "requested_by", "sam");
+            id = new JsonObject(call("POST", "/api/v1/pages", page.encode()).body()).getString("alert_id");
+        }
         if (path.startsWith("/assets/")) {
             return asset(path.contains("/lib/"));
         }
@@ -743,6 +747,16 @@ class ApiContractTest {
         assertDescribed(ofNode, 404, call("POST", "/api/v1/clusters/main/nodes/none/hands-off", body));
         assertDescribed(ofAlert, 404, call("POST", "/api/v1/alerts/none/hands-off", body));
         assertDescribed(ofAlert, 400, call("POST", "/api/v1/alerts/none/hands-off", "{}"));
+    }
+
+    @Test
+    void pageAnswersAsDescribed() {
+        String page = "POST /api/v1/pages";
+        examples(page, "/api/v1/pages");
+        JsonObject body = JsonObject.of("to", "none", "message", "help", "requested_by", "sam");
+        assertDescribed(page, 404, call("POST", "/api/v1/pages", body.encode()));
+        assertDescribed(page, 400, call("POST", "/api/v1/pages", body.put("message", "").encode()));
+        assertDescribed("GET /api/v1/pages/{id}", 404, call("GET", "/api/v1/pages/" + critical, null));
     }
 
     @Test

@@ -91,6 +91,7 @@ class ArchitectureTest {
             "monitor",
             "monitor.readings",
             "monitor.webhooks",
+            "monitor.pages",
             "monitor.responses",
             "monitor.settle",
             "monitor.notifications",

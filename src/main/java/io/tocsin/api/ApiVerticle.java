@@ -245,6 +245,7 @@ public final class ApiVerticle extends VerticleBase {
         routes.add(new WhyRoutes(ports.monitor().queries(), ports.replays(), reads, sources.history(), sources.clock())
                 .routes());
         routes.add(new ChangeRoutes(ports.monitor().commands().caller()).routes());
+        routes.add(new ColleaguePageRoutes(ports.monitor().commands().caller(), reads, sources.history()).routes());
         routes.add(new CommandRoutes(ports.monitor().commands().caller()).routes());
         routes.add(new TeamRoutes(ports.monitor().queries().caller()).routes());
         routes.add(new BulkRoutes(

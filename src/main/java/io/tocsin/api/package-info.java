@@ -10,6 +10,7 @@
  *       {@link AlertRoutes}. Each call is also described in {@code api/openapi.json}.
  *   <li>{@link NodeRoutes} serves {@code nodes} and {@code checks}.
  *   <li>{@link ChangeRoutes} takes the changes that deploy scripts report.
+ *   <li>{@link ColleaguePageRoutes} pages a rota or a person.
  *   <li>{@link CommandRoutes} serves {@code ack}, {@code escalate}, {@code resolve}, {@code forget} and
  *       {@code hands-off}, and {@link BulkRoutes} does so for several alerts.
  *   <li>{@link TeamRoutes} tells for which causes a person is asked for a team.

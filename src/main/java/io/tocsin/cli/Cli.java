@@ -24,6 +24,7 @@ import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.command.TocsinCommand;
 import io.tocsin.cli.oncall.NotifyCommand;
 import io.tocsin.cli.oncall.OnCallCommand;
+import io.tocsin.cli.oncall.PageCommand;
 import io.tocsin.cli.oncall.RouteCommand;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Terminal;
@@ -145,6 +146,7 @@ public final class Cli {
         all.put("note", () -> new NoteCommand());
         all.put("silence", () -> new SilenceCommand());
         all.put("oncall", () -> new OnCallCommand());
+        all.put("page", () -> new PageCommand());
         all.put("route", () -> new RouteCommand());
         all.put("notify", () -> new NotifyCommand());
         all.put("checkin", () -> new CheckInCommand());

@@ -27,7 +27,7 @@ final class HelpPages {
     private static final List<Group> GROUPS = List.of(
             new Group("Run Tocsin", "init run demo status check reload config import"),
             new Group("Alerts", "alerts watch why ack unack escalate resolve note silence hands-off report"),
-            new Group("On call and notifications", "oncall route notify"),
+            new Group("On call and notifications", "oncall page route notify"),
             new Group("Sources", "add remove targets checkin webhook change forget"),
             new Group("Rules", "rules new test why-not tune replay"),
             new Group("Administration", "expose user token key backup restore bench completion help"));

@@ -1,5 +1,6 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.model.PageAlert;
 import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.evaluate.parse.RuleMarks;
 import io.tocsin.evaluate.routes.FallbackWarning;
@@ -57,6 +58,7 @@ public final class AlertConclusions {
     private final Map<String, RowRouting> rows = new HashMap<>();
 
     private final OpenChanges changes;
+    private final OpenPages pages;
     private final Function<String, RuleMarks> marks;
     private final Consumer<String> changed;
     private final Predicate<String> reaches;
@@ -81,6 +83,7 @@ public final class AlertConclusions {
      * Without conclusions.
      *
      * @param changes says which conclusions are void
+     * @param pages says the same for the pages of colleagues, and whom they name
      * @param marks those of a rule, by its name
      * @param changed gets the id of an alert when a conclusion about it begins or ends
      * @param reaches whether a name leads to a receiver at present
@@ -89,6 +92,7 @@ public final class AlertConclusions {
      */
     AlertConclusions(
             OpenChanges changes,
+            OpenPages pages,
             Function<String, RuleMarks> marks,
             Consumer<String> changed,
             Predicate<String> reaches,
@@ -99,6 +103,7 @@ public final class AlertConclusions {
         this.ofDefaultRule = ofDefaultRule;
         this.deserted = deserted;
         this.changes = changes;
+        this.pages = pages;
         this.marks = marks;
         this.changed = changed;
         this.reaches = reaches;
@@ -151,7 +156,7 @@ public final class AlertConclusions {
      * @throws NullPointerException if an id or a receiver is missing, so that it is the rule that fails
      */
     Runnable add(Object conclusion, String rule, Runnable before) {
-        if (changes.voids(conclusion, alertOf(conclusion), rule)) {
+        if (changes.voids(conclusion, alertOf(conclusion), rule) || pages.voids(conclusion, alertOf(conclusion))) {
             return () -> {};
         }
         if (before instanceof Drawn same && same.conclusion.equals(conclusion)) {
@@ -277,10 +282,13 @@ public final class AlertConclusions {
         return routing.keepsShippedRoutes(reaches) || routing.wakesNoOne(deserted);
     }
 
-    /** Visits the routes of an alert, each with the name of a rule or row that concludes it. People who are away are passed over. */
+    /** Visits the routes of an alert, each with the name of a rule or row that concludes it. People who are away are passed over,
+     * unless a colleague has paged them by name. */
     public void eachRoute(String alertId, BiConsumer<Route, String> visitor) {
         eachWrittenRoute(alertId, (route, rule) -> {
-            String name = standIns.inPlaceOf(route.receiver(), () -> namesBeside(alertId, rule));
+            String name = route.receiver().equals(pages.targetOf(alertId))
+                    ? route.receiver()
+                    : standIns.inPlaceOf(route.receiver(), () -> namesBeside(alertId, rule));
             visitor.accept(
                     name.equals(route.receiver()) ? route : new Route(alertId, name, route.grouping(), route.group()),
                     rule);
@@ -314,7 +322,23 @@ public final class AlertConclusions {
         return Stream.concat(own.stream(), others.stream());
     }
 
+    /** A colleague's page goes to the name that it has, and is in no group. The routes of rules only stand in if that reaches no one. */
     private void eachWrittenRoute(String alertId, BiConsumer<Route, String> visitor) {
+        String paged = pages.targetOf(alertId);
+        if (paged == null) {
+            eachConcludedRoute(alertId, visitor);
+            return;
+        }
+        visitor.accept(new Route(alertId, paged), PageAlert.RULE.name());
+        boolean reachesNoOne = !reaches.test(paged) || deserted.test(List.of(paged));
+        eachConcludedRoute(alertId, (route, rule) -> {
+            if (reachesNoOne || route.receiver().equals(RowRouting.LOG)) {
+                visitor.accept(new Route(alertId, route.receiver()), rule);
+            }
+        });
+    }
+
+    private void eachConcludedRoute(String alertId, BiConsumer<Route, String> visitor) {
         RowRouting routing = rows.get(alertId);
         boolean shipped = routing == null || keepsShippedRoutes(routing);
         for (Drawn one = newest.get(alertId); one != null; one = one.older) {

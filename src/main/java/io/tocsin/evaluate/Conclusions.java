@@ -72,6 +72,7 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
     private volatile Match match;
 
     private final OpenChanges changes = new OpenChanges(name -> this.rules.rule(name));
+    private final OpenPages pages = new OpenPages();
 
     Conclusions(RuleSet rules, String cluster, CountedSeriesNames countedNames) {
         this.countedNames = countedNames;
@@ -80,12 +81,18 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
         this.findings = new StandingFindings(rules, cluster, this::mark, countedNames);
         this.alerts = new AlertConclusions(
                 changes,
+                pages,
                 rules::marks,
                 this::mark,
                 this::reaches,
                 this::isDeserted,
                 this::ofDefaultRule,
                 this::inPlaceOf);
+    }
+
+    /** The open alerts that are pages of colleagues. */
+    OpenPages pages() {
+        return pages;
     }
 
     /** The open alerts that are changes. */
@@ -357,6 +364,7 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
         findings = new StandingFindings(rules, cluster, this::mark, countedNames);
         alerts = new AlertConclusions(
                 changes,
+                pages,
                 rules::marks,
                 this::mark,
                 this::reaches,

@@ -255,6 +255,7 @@ public final class RuleSession implements AutoCloseable {
             countFiring(alert.key(), alert.node(), alert.firedAt());
         }
         conclusions.changes().put(alert);
+        conclusions.pages().put(alert);
         routeRows.apply(alert, clock.getCurrentTime());
         if (alert.node() == null) {
             facts.sources().silentNodes().put(alert);

@@ -1,5 +1,6 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.model.PageAlert;
 import io.tocsin.evaluate.declared.ConcludedFact;
 import io.tocsin.evaluate.declared.ConcludedFacts;
 import io.tocsin.evaluate.engine.AlphaFilter;
@@ -522,7 +523,10 @@ public final class RuleSet implements AutoCloseable {
     /** Where a rule is written; file {@code -} for an unknown one. */
     public RuleRef ref(String rule) {
         RuleInfo info = rules.get(rule);
-        return info == null ? new RuleRef(rule, "-", 0) : info.ref();
+        if (info != null) {
+            return info.ref();
+        }
+        return PageAlert.RULE.name().equals(rule) ? PageAlert.RULE : new RuleRef(rule, "-", 0);
     }
 
     /** The rule of a match; if that is one of those that stand for all tables, the row that applies to the reading. */

@@ -24,6 +24,7 @@
  *   <li>{@link VaryingLabels} finds labels that change with each reading, such as request ids.
  *   <li>{@link CountedEvidence} says what an alert on an aggregate waits for after a restart.
  *   <li>{@link OpenChanges} keeps the routes and causes of problems away from changes.
+ *   <li>{@link OpenPages} keeps causes away from the pages of colleagues, and knows whom each names.
  *   <li>{@link CombinedHealth} computes the health that is shown for a cluster.
  * </ul>
  */

@@ -49,6 +49,8 @@ public enum Feature {
     INCOMING_WEBHOOKS(31, "incoming webhooks"),
     /** An earlier release takes the response to one for that to a test message, and does not record it. */
     TEST_PAGES(31, "test pages"),
+    /** An earlier release that takes over their cluster would route them by the rules, and resolve them as back to normal. */
+    COLLEAGUE_PAGES(32, "paging a rota or person"),
     /** All that rules, tables and scenarios can say. Raise its version in each release that adds to that. */
     RULE_LANGUAGE(32, "the rules of this release");
 

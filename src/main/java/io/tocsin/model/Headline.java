@@ -69,6 +69,9 @@ public final class Headline {
     /** {@link #past} in parts. What people have written as the description of an alert stays as it is. */
     public static Parts pastParts(Alert alert) {
         Parts now = parts(alert);
+        if (PageAlert.is(alert)) {
+            return now;
+        }
         if (isNamed(alert)) {
             return new Parts(was(now.title), now.rest, was(now.line));
         }
@@ -90,7 +93,7 @@ public final class Headline {
 
     /** Any message that an alert has had, worded for people, and in the past tense once the alert is over. */
     public static String retold(Alert alert, String message) {
-        if (isNamed(alert)) {
+        if (isNamed(alert) || PageAlert.is(alert)) {
             return message;
         }
         return alert.open() ? Quantities.tidied(message) : PastTense.of(Quantities.tidied(message));
@@ -100,7 +103,20 @@ public final class Headline {
         return text.replaceFirst(" is ", " was ").replaceFirst(" are ", " were ");
     }
 
+    /** The words of a colleague stay as they are, and the title has the author however long they are. */
+    private static Parts ofPage(Alert page) {
+        String text = PageAlert.text(page);
+        String author = Text.cut(PageAlert.author(page), TITLE);
+        return new Parts(
+                PageAlert.signed(Text.cut(text, TITLE), author),
+                text.length() <= TITLE ? "" : text,
+                PageAlert.signed(Text.cut(text, MOST), author));
+    }
+
     private static Parts parts(Alert alert, String message) {
+        if (PageAlert.is(alert)) {
+            return ofPage(alert);
+        }
         if (isNamed(alert) || message.isBlank()) {
             String what = summary(message).orElse(alert.alertType());
             String where = LabelledPlace.of(alert, what);

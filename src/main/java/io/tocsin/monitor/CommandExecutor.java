@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.monitor.pages.ColleaguePages;
 import io.tocsin.model.Cause;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.evidence.AlertEvidence;
@@ -29,6 +30,7 @@ final class CommandExecutor {
     private final AlertResponses responses;
     private final WebhookAlerts webhooks;
     private final SeriesRemoval removal;
+    private final ColleaguePages pages;
     private final TelemetryFindings telemetryFindings;
 
     CommandExecutor(ClusterMonitor monitor, MonitorParts parts) {
@@ -40,6 +42,7 @@ final class CommandExecutor {
         this.responses = parts.responses;
         this.webhooks = parts.webhooks;
         this.removal = parts.removal;
+        this.pages = parts.pages;
         this.telemetryFindings = parts.telemetryFindings;
     }
 
@@ -78,6 +81,8 @@ final class CommandExecutor {
             return removal.forget(gone.node(), reason, CommandTexts.name(gone.by()));
         } else if (command instanceof Command.HandsOffNode off) {
             return handsOffNode(off.node(), CommandTexts.name(off.by()), CommandTexts.message(off.reason()), now);
+        } else if (command instanceof Command.Page page) {
+            return pages.take(page, now);
         } else if (command instanceof Command.ReportChange change) {
             return new ReportedChanges(monitor.session(), alerts, evidence, settleLoop).report(change, now);
         } else if (command instanceof Command.Posted posted) {

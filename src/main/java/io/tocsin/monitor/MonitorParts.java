@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.monitor.pages.ColleaguePages;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SessionSettings;
@@ -106,6 +107,7 @@ final class MonitorParts {
     final SettleLoop settleLoop;
     final ScopeCheck scopeCheck;
     final AlertResponses responses;
+    final ColleaguePages pages;
     final WebhookKeys webhookKeys;
     final WebhookAlerts webhooks;
     final LateReadings late;
@@ -286,6 +288,10 @@ final class MonitorParts {
                 recoveries,
                 settleLoop,
                 recipients);
+
+        // pages of colleagues
+        pages = new ColleaguePages(alerts, evidence, settleLoop, recipients);
+        alerts.addFollower(pages);
 
         // webhooks
         webhookKeys = new WebhookKeys(restored.readings());

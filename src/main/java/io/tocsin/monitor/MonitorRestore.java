@@ -113,6 +113,7 @@ final class MonitorRestore {
             }
         }
         parts.webhooks.restore(restored.open(), now);
+        parts.pages.restore(restored.open());
         parts.telemetryFindings.updateNameFindings();
         parts.settleLoop.settle(Cause.RESTORE, now);
         for (Life life : restored.open()) {

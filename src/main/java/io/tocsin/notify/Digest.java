@@ -1,5 +1,6 @@
 package io.tocsin.notify;
 
+import io.tocsin.model.PageAlert;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Change;
@@ -60,7 +61,9 @@ public record Digest(List<Notification> notifications, Instant at) {
                     (Alert alert) -> alert.state() == AlertState.RESOLVED)
             .thenComparing(alert -> !alert.hasEndedUnconfirmed())
             .thenComparing(Alert::severity, Comparator.reverseOrder())
-            .thenComparing(Alert::state);
+            .thenComparing(Alert::state)
+            // the page of a colleague gets the title in a storm
+            .thenComparing(alert -> !PageAlert.is(alert));
 
     private static final Comparator<Alert> MOST_IMPORTANT_FIRST = BY_STATE_AND_SEVERITY
             .thenComparing(Alert::level, Comparator.reverseOrder())

@@ -300,7 +300,7 @@ public final class ReplayEngine implements AutoCloseable {
         Command read = CommandReader.recorded(body);
         boolean done = monitor.execute(read, command.at()).reason() == null;
         Command plain = read instanceof Command.Limited limited ? limited.command() : read;
-        if (plain.isFromUser() && !(plain instanceof Command.ReportChange)) {
+        if (plain.isFromUser() && !(plain instanceof Command.ReportChange || plain instanceof Command.Page)) {
             outcome.command(done);
         }
     }

@@ -1,5 +1,6 @@
 package io.tocsin.silence;
 
+import io.tocsin.model.PageAlert;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Finding;
@@ -229,9 +230,16 @@ public final class SilenceIndex {
         List<List<Suppression>> found = new ArrayList<>(1);
         for (Alert one : alert.perLabelSet()) {
             found.add(
-                    matching(name -> MatcherSet.label(one, name), matchers -> !isOnNodesOfQuorum(matchers, one), now));
+                    matching(name -> MatcherSet.label(one, name), matchers -> areMeantFor(matchers, one), now));
         }
         return found;
+    }
+
+    /** Whether matchers that fit an alert count. Nobody knows the subject or id of a colleague's page before it is sent. */
+    private static boolean areMeantFor(MatcherSet matchers, Alert alert) {
+        return PageAlert.is(alert)
+                ? matchers.names("subject", alert.subject()) || matchers.names(LabelMatcher.ALERT_ID, alert.id())
+                : !isOnNodesOfQuorum(matchers, alert);
     }
 
     /** Whether matchers fit a lost quorum only by the labels of its nodes, and name neither its type nor its subject. */

@@ -36,7 +36,7 @@ final class RingCommand extends RemoteCommand {
 
     @Override
     protected int run() {
-        Duration limit = limit();
+        Duration limit = limit(waits, duration, USUAL_WAIT);
         JsonNode begun = api().post(WaysCommand.path(person) + "/test", Json.object());
         boolean awaits = limit != null && results(begun).stream().anyMatch(RingCommand::asks);
         if (limit != null && !awaits) {
@@ -52,10 +52,10 @@ final class RingCommand extends RemoteCommand {
         return (limit == null ? delivered : hasResponded(shown)) ? 0 : Exit.NEGATIVE;
     }
 
-    /** Null if the command does not wait. */
-    private Duration limit() {
+    /** How long a command with {@code --wait} and {@code --for} waits; null if it does not. */
+    static Duration limit(boolean waits, String duration, Duration usual) {
         try {
-            return duration != null ? Text.duration(duration) : waits ? USUAL_WAIT : null;
+            return duration != null ? Text.duration(duration) : waits ? usual : null;
         } catch (IllegalArgumentException invalid) {
             throw Exit.failure("--for: " + invalid.getMessage());
         }

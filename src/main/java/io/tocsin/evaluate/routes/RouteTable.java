@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.routes;
 
+import io.tocsin.model.PageAlert;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Change;
 import io.tocsin.model.Head;
@@ -97,6 +98,9 @@ public final class RouteTable {
 
     /** The rows that may apply to an alert at all. */
     private static Predicate<RouteRow> rowsFor(Alert alert) {
+        if (PageAlert.is(alert)) {
+            return row -> false;
+        }
         return Change.isRoutedOnlyByType(alert) ? row -> row.names(alert.alertType()) : row -> true;
     }
 

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.evidence;
 
+import io.tocsin.model.PageAlert;
 import io.tocsin.evaluate.CountedEvidence;
 import io.tocsin.evaluate.FactLookup;
 import io.tocsin.evaluate.RuleSet;
@@ -244,6 +245,10 @@ public final class AlertEvidence {
 
     private List<Standing> standing(AlertKey key, Severity reached) {
         Standing own = internal.get(key);
+        if (own != null && own.rule().equals(PageAlert.RULE)) {
+            // no exception applies to the page of a colleague
+            return List.of(own);
+        }
         return own == null
                 ? session.findings(key, reached)
                 : session.exceptions().apply(List.of(own), !own.rule().equals(WebhookAlert.RULE), reached);
@@ -568,6 +573,7 @@ public final class AlertEvidence {
     private Instant staleDeadline(Life life, List<Standing> standing) {
         if (!life.alert().stale() && !standing.isEmpty()
                 || internal.containsKey(life.alert().key())
+                || PageAlert.is(life.alert())
                 || WebhookAlert.is(life.alert())) {
             return null;
         }

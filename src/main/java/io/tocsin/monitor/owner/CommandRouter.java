@@ -77,6 +77,10 @@ final class CommandRouter {
         if (cluster == null) {
             return toOwnerOfAlert(command);
         }
+        if (command instanceof Command.Page) {
+            // any member may be the next owner, and the cluster need not have had a reading yet
+            return older.require(List.of(command.needs())).compose(allUpgraded -> route(cluster, command, 1));
+        }
         return command.isFromUser() && !directory.known().contains(cluster)
                 ? Refusals.failed(Failure.NOT_FOUND, "there is no cluster " + Text.clean(Text.cut(cluster, 80)))
                 : route(cluster, command, 1);

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.port;
 
+import io.tocsin.model.Head;
 import io.tocsin.bus.SilenceJson;
 import io.tocsin.membership.Feature;
 import io.tocsin.model.Limit;
@@ -296,6 +297,25 @@ public sealed interface Command {
     }
 
     /**
+     * Pages a rota or a person; the result is {@code {alert_id, repeated, to, person, away, unreachable, degraded}}. All pages are in one
+     * cluster, so that one owner finds repetitions and counts them.
+     *
+     * @param requestId a random text, which gives the alert a subject of its own
+     * @param message what is wrong, in one line
+     */
+    record Page(String requestId, String to, String message, String by) implements Command {
+        @Override
+        public String cluster() {
+            return Head.DEFAULT_CLUSTER;
+        }
+
+        @Override
+        public JsonObject json() {
+            return encode("page", "request_id", requestId, "to", to, "message", message, "requested_by", by);
+        }
+    }
+
+    /**
      * A command that may do less than it would alone. It is another command on the wire, so that an older member refuses it and does
      * not carry it out for everybody.
      *
@@ -488,6 +508,9 @@ public sealed interface Command {
         }
         if (this instanceof HandsOff || this instanceof HandsOffNode) {
             return Feature.HANDS_OFF;
+        }
+        if (this instanceof Page) {
+            return Feature.COLLEAGUE_PAGES;
         }
         if (this instanceof ReportChange) {
             return Feature.REPORTED_CHANGES;

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.port;
 
+import io.tocsin.model.PageAlert;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Text;
@@ -87,6 +88,7 @@ public final class CommandReader {
                 body.getValue("node") == null
                         ? new Command.HandsOff(name("alert_id"), name("requested_by"), optional("reason"))
                         : new Command.HandsOffNode(cluster, name("node"), name("requested_by"), optional("reason"));
+            case "page" -> page();
             case "change" -> change();
             case "webhook" -> new Command.Posted(name("cluster"), WebhookMessageJson.read(body));
             case "recovered" -> recovered(cluster);
@@ -143,6 +145,15 @@ public final class CommandReader {
     private Command nextPerson(String to) {
         return new Command.NextPerson(
                 name("alert_id"), name("requested_by"), to, Boolean.TRUE.equals(body.getValue("unless_taken")));
+    }
+
+    private Command page() {
+        String message = Text.clean(text("message"));
+        expect(
+                message != null && !message.isBlank() && message.length() <= PageAlert.LONGEST_TEXT,
+                "message",
+                "1 to " + PageAlert.LONGEST_TEXT + " characters that say what is wrong");
+        return new Command.Page(Text.clean(name("request_id")), name("to"), message, Text.clean(name("requested_by")));
     }
 
     private Command change() {

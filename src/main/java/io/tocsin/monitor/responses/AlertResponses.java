@@ -103,6 +103,9 @@ public final class AlertResponses {
 
     /** @param life the alert of the command, the one that has taken over its escalation, or one that waits for a return */
     private CommandResult onLife(Life life, Command command, Limits limits, Instant now) {
+        if (ScopeCheck.isPartyToPage(life, limits.scope, recipients.get())) {
+            return onLife(life, command, new Limits(AccountScope.ALL, limits.team), now);
+        }
         if (limits != Limits.NONE) {
             // an account acts under its own name, and beside a named team no name matters
             String by = Objects.requireNonNullElse(limits.scope.account(), "");

@@ -1,5 +1,7 @@
 package io.tocsin.monitor.responses;
 
+import io.tocsin.model.PageAlert;
+import io.tocsin.oncall.Recipients;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
@@ -46,6 +48,22 @@ public record ScopeCheck(
         } else {
             throw scope.refusal("this command");
         }
+    }
+
+    /**
+     * Whether an alert is a page that an account with matchers has sent or was paged by, so that its matchers do not count. As in a
+     * rota, the person must have exactly the name of the account.
+     */
+    static boolean isPartyToPage(Life life, AccountScope scope, Recipients recipients) {
+        if (!scope.isLimited() || !PageAlert.is(life.alert())) {
+            return false;
+        }
+        String account = scope.account();
+        return account.equals(PageAlert.author(life.alert()))
+                || recipients.people().contains(account)
+                        && (account.equals(PageAlert.target(life.alert()))
+                                || recipients.tried(account).stream()
+                                        .anyMatch(contact -> life.tracking().heard().contains(contact.receiver())));
     }
 
     /** Checks a command about an alert. An affected team may respond to a cause, as long as that changes only its own part. */

@@ -39,7 +39,7 @@ class TeamRightsTest {
     /** The changing calls that touch nothing of a team, or that need no account or one whose role takes no matchers. */
     private static final String OF_NO_TEAM = "/-/reload|/mcp|/answer/.*|/hook/.*|/v1/metrics|/api/v2/alerts|/api/v1/("
             + "telemetry|changes|write|otlp/.*|(incoming-)?webhooks/.*|checkin/.*|session|slack/actions|pagerduty/events|phone/events"
-            + "|receivers/.*/test|push/.*|oncall/people/[^/]*/(ways|phone.*|test)|notes/.*|alerts/.*/notes)";
+            + "|receivers/.*/test|push/.*|oncall/people/[^/]*/(ways|phone.*|test)|pages|notes/.*|alerts/.*/notes)";
 
     private static final String CONFIG = """
             rehearse: false
