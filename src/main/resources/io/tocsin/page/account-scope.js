@@ -61,7 +61,7 @@ function allows({ matchers }, valueOf) {
 }
 
 /**
- * Whether the account may resolve and silence an alert.
+ * Whether the account may silence an alert.
  * @param {Account} account
  * @param {Alert} one
  * @returns {boolean}
@@ -76,13 +76,23 @@ export function alert(account, one) {
 }
 
 /**
+ * Whether the account may resolve an alert. Only the server knows whom the page of a colleague has notified.
+ * @param {Account} account
+ * @param {Alert} one
+ * @returns {boolean}
+ */
+export function resolution(account, one) {
+  return one.alert_type === 'manual_page' || alert(account, one);
+}
+
+/**
  * Whether the account may acknowledge and escalate an alert, which may also be the cause of its own alerts.
  * @param {Account} account
  * @param {Alert} one
  * @returns {boolean}
  */
 export function response(account, one) {
-  if (alert(account, one) || one.incident?.team_acks?.some((ack) => ack.acknowledged_by === account.user)) return true;
+  if (resolution(account, one) || one.incident?.team_acks?.some((ack) => ack.acknowledged_by === account.user)) return true;
   return Boolean(one.incident?.consequences.length) && causesOf(account).get(one.id) !== false;
 }
 

@@ -32,7 +32,7 @@ export function canRespond() {
 /** The module that applies the matchers of an account, once one has logged in. */
 let scope = null;
 
-/** Whether the user may respond, and the account's matchers allow a thing of a kind: `alert`, `response`, `node` or `silence`. */
+/** Whether the user may respond, and the account's matchers allow a thing of a kind: `alert`, `resolution`, `response`, `node` or `silence`. */
 export function mayChange(kind, thing) {
   return canRespond() && (!session.matchers || !scope || scope[kind](session, thing));
 }

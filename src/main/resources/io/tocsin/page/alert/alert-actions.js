@@ -49,7 +49,7 @@ export function canAnswer(alert) {
 
 /** Whether the user can resolve an alert. */
 export function canResolve(alert) {
-  return canAnswer(alert) && mayChange('alert', alert);
+  return canAnswer(alert) && mayChange('resolution', alert);
 }
 
 /**

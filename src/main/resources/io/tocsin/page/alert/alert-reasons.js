@@ -43,6 +43,7 @@ function testLink(alert) {
 
 /** The rules that matched, each with its facts. */
 export function reasons(alert, why) {
+  if (alert.alert_type === 'manual_page' && alert.labels?.paged_by) return html`<p>${alert.labels.paged_by} has paged ${alert.labels.paged} by hand.</p>`;
   if (!why.because.length) return html`<p class="muted">No rule matches any longer.</p>`;
   return why.because.map(({ rule, text, facts, present_facts: present, concluded_facts: concluded, omitted, hold_for: holdFor, quiet_for: quietFor }) => html`<section class="reason">
     <h3><a href=${linkTo('rules', rule.name)}>${rule.name}</a></h3>

@@ -192,7 +192,7 @@ function nextText(alert) {
   if (alert.state === 'acknowledged') {
     return alert.ack_expires_at
       ? `Acknowledgement expires in ${formatDuration(Date.parse(alert.ack_expires_at) - serverNow())}`
-      : 'Escalation stopped; resolves when readings recover';
+      : `Escalation stopped; ${alert.alert_type === 'manual_page' ? 'stays open until somebody resolves it' : 'resolves when readings recover'}`;
   }
   if (alert.state === 'firing' && alert.incident?.escalation_paused) return 'Escalation paused, as all paged teams have acknowledged';
   if (alert.state === 'firing' && alert.next_escalation_at) {

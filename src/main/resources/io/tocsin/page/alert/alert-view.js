@@ -117,8 +117,10 @@ function header(alert) {
   </header>`;
 }
 
-/** @param {{node: ?string, subject: string}} alert */
+/** @param {{node: ?string, subject: string, alert_type: string}} alert */
 function exceptionOffer(alert) {
+  // no exception applies to the page of a colleague
+  if (alert.alert_type === 'manual_page') return nothing;
   const load = async () => {
     exceptions = await import('../rules/exceptions.js');
     requestRender();

@@ -8,6 +8,7 @@ import { formatTime } from '../format.js';
 import { iconLabel } from '../icons.js';
 import { calendar, shiftText, shiftsOf } from './oncall-calendar.js';
 import { PATH, closeForm, end, endAbsence, gapText, isSending, markedShifts, openAbsence, openForm, openOverride, openSwap } from './oncall-forms.js';
+import { closePageForm, pagePanel } from './page-form.js';
 import { ZONE, timeText } from '../planned-time.js';
 import { cachedGet } from '../query-cache.js';
 import { linkTo, route, updateQuery } from '../router.js';
@@ -30,6 +31,7 @@ export function view() {
   return html`<div class="title-line"><h1>On call</h1>
       <a class="push" href="#/routes">Who would be notified?</a><a href="#/ways">How to reach me</a></div>
     <div class="stack">
+      ${pagePanel([...rotas, ...people])}
       ${response.data ? nothing : html`<section class="panel pad"><p class="muted">${loadingText(response)}</p></section>`}
       ${response.data && !rotas.length ? html`<section class="panel pad"><p class="muted">No rotas. Add one under <code>oncall</code> in the configuration.</p></section>` : nothing}
       ${people.filter(({ receivers }) => !receivers.length).map(({ name }) => html`<p class="tone-warn">
@@ -120,7 +122,7 @@ function absenceTable(absences, rotas) {
 }
 
 /** Keyboard shortcuts of this view. */
-export const shortcuts = { Escape: closeForm };
+export const shortcuts = { Escape: () => closeForm() || closePageForm() };
 
 /** The window title. */
 export function title() {

@@ -28,6 +28,9 @@ class LivePageIT {
     class OnCall extends OnCallCases {}
 
     @Nested
+    class PageForm extends PageFormCases {}
+
+    @Nested
     @Execution(ExecutionMode.SAME_THREAD)
     class Teams extends PageTeamCases {}
 
