@@ -47,10 +47,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.drools.model.Rule;
 import org.kie.api.KieBase;
 import org.kie.api.KieServices;
 import org.kie.api.runtime.KieSession;
@@ -116,8 +118,10 @@ public final class RuleSet implements AutoCloseable {
 
     private final RowExplanations rowExplanations = new RowExplanations();
 
+    private final Map<String, WhyNot> whyNots = new HashMap<>();
+
     /** Null until asked for, as is the next. */
-    private Map<String, WhyNot> whyNots;
+    private Map<String, Rule> models;
 
     private RunningRules runningRules;
 
@@ -161,7 +165,7 @@ public final class RuleSet implements AutoCloseable {
     }
 
     private RuleSet(RuleSet other, RouteTable routes, ExceptionTable exceptions, Map<String, RuleInfo> rules) {
-        this(other, routes, exceptions, rules, other.standIns);
+        this(other, routes, exceptions, rules, other.standIns, any -> true);
     }
 
     private RuleSet(
@@ -169,21 +173,28 @@ public final class RuleSet implements AutoCloseable {
             RouteTable routes,
             ExceptionTable exceptions,
             Map<String, RuleInfo> rules,
-            StandIns standIns) {
+            StandIns standIns,
+            Predicate<String> runs) {
         this.compiled = other.compiled;
         this.standIns = standIns;
         this.hash = other.hash;
         this.texts = other.texts;
         this.rules = rules;
         this.marks = other.marks;
-        this.disabled =
-                other.disabled.stream().filter(name -> !isStandIn(name)).collect(Collectors.toUnmodifiableSet());
+        this.disabled = Stream.concat(
+                        other.disabled.stream().filter(name -> !isStandIn(name)),
+                        rules.keySet().stream().filter(name -> !runs.test(name) && !isRow(rules.get(name))))
+                .collect(Collectors.toUnmodifiableSet());
         this.onStaleReadings = other.onStaleReadings;
         this.trends = other.trends;
         this.everyTrend = other.everyTrend;
-        this.windows = other.windows;
+        this.windows = new TreeMap<>(other.windows);
+        windows.keySet().removeIf(runs.negate());
         this.readMetrics = other.readMetrics;
-        this.limits = other.limits;
+        this.limits = other.limits.stream()
+                .filter(group -> group.rows().stream()
+                        .anyMatch(row -> runs.test(row.rule().name())))
+                .toList();
         this.groups.putAll(other.groups);
         this.reviewProblems = other.reviewProblems;
         this.factTypes = other.factTypes;
@@ -196,6 +207,21 @@ public final class RuleSet implements AutoCloseable {
         this.drlFiles = other.drlFiles;
         this.graph = other.graph;
         this.functionFiles = other.functionFiles;
+    }
+
+    /**
+     * The same rules, of which only some run, for simulations. A row of a limit table runs with its {@link #limitGroup}, and the tables
+     * of routes and exceptions all apply. Shares what is compiled; close only this one.
+     */
+    public RuleSet only(Set<String> names) {
+        return new RuleSet(this, routes, exceptions, rules, standIns, names::contains);
+    }
+
+    /** Whether a rule or row routes or escalates alerts. */
+    public boolean isRouting(RuleInfo rule) {
+        return isRow(rule)
+                ? isRouteRow(rule)
+                : ROUTES.matcher(FactGraph.ownText(rule.text())).find();
     }
 
     /** The same rules, in whose sessions no row of a table of routes applies. Shares what is compiled; close only this one. */
@@ -234,7 +260,7 @@ public final class RuleSet implements AutoCloseable {
         all.keySet().removeAll(gone);
         added.forEach(name -> all.put(name, source.written(name)));
         MixedNetworks networks = new MixedNetworks(compiled, gone, source.compiled, added);
-        return new RuleSet(this, routes, exceptions, all, new StandIns(source, networks));
+        return new RuleSet(this, routes, exceptions, all, new StandIns(source, networks), any -> true);
     }
 
     /**
@@ -669,18 +695,19 @@ public final class RuleSet implements AutoCloseable {
                     named, () -> groups.get(name).drl(name, marked).orElseThrow());
         }
         synchronized (compiled) {
-            if (whyNots == null) {
-                whyNots = new TreeMap<>();
-                RuleCompiler.rules(compiled.result()).forEach((rule, model) -> {
-                    RuleInfo info = rules.get(rule);
-                    if (info != null && !isStandIn(rule)) {
-                        int line = info.ref().line();
-                        boolean aboutCluster = RightSide.of(info.text()).findsAboutCluster();
-                        whyNots.put(rule, new WhyNot(model, RuleElement.of(info), line, aboutCluster));
-                    }
-                });
+            if (models == null) {
+                models = RuleCompiler.rules(compiled.result());
             }
-            return whyNots.get(name);
+            if (named == null || !models.containsKey(name)) {
+                return null;
+            }
+            return whyNots.computeIfAbsent(
+                    name,
+                    any -> new WhyNot(
+                            models.get(name),
+                            RuleElement.of(named),
+                            named.ref().line(),
+                            RightSide.of(named.text()).findsAboutCluster()));
         }
     }
 

@@ -55,6 +55,13 @@ public record RuleFolder(Map<String, String> texts, List<RuleProblem> problems, 
         return DRAFT.matcher(text).lookingAt();
     }
 
+    /** Reads one file as if a folder had it under a name. Blocks. */
+    public static RuleFolder ofFile(String name, Path file) {
+        RuleFolder read = new RuleFolder(new TreeMap<>(), new ArrayList<>(), List.of());
+        read.add(name, file);
+        return read;
+    }
+
     /** The same without the drafts. */
     public RuleFolder withoutDrafts() {
         Map<String, String> rest = new TreeMap<>(texts);

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -95,8 +96,15 @@ public final class RuleInputs {
     }
 
     static Map<String, List<RuleInput>> of(RuleFiles files) {
+        return of(files, any -> true);
+    }
+
+    /** The inputs of the rules of some names, and of all rows. */
+    public static Map<String, List<RuleInput>> of(RuleFiles files, Predicate<String> wanted) {
         Map<String, List<RuleInput>> inputs = new HashMap<>();
-        files.outlines().forEach(rule -> inputs.put(rule.info().ref().name(), of(rule, files.graph())));
+        files.outlines().stream()
+                .filter(rule -> wanted.test(rule.info().ref().name()))
+                .forEach(rule -> inputs.put(rule.info().ref().name(), of(rule, files.graph())));
         files.limits().stream()
                 .flatMap(group -> group.rows().stream())
                 .forEach(row -> inputs.put(row.rule().name(), List.of(of(row))));

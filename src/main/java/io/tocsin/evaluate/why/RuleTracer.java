@@ -164,7 +164,7 @@ final class RuleTracer {
         return new TracePath(holds, step, trace(index + 1, after));
     }
 
-    private static VariableBindings withResults(Part part, VariableBindings bindings) {
+    static VariableBindings withResults(Part part, VariableBindings bindings) {
         VariableBindings after = bindings;
         for (Pattern<?> result : part.results()) {
             after = ConditionEvaluator.bind(result, ConditionEvaluator.resultIn(result, after), after);

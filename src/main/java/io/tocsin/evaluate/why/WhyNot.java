@@ -75,6 +75,15 @@ public final class WhyNot {
         }
     }
 
+    /**
+     * Counts the facts that pass each constraint of the rule.
+     *
+     * @param all every fact of a session of the {@linkplain #factTypes rule's types}
+     */
+    public MatchCounts count(List<Object> all) {
+        return new MatchCounter(new FactBase(all, null)).count(rule);
+    }
+
     /** The facts with which a match can begin; none if the rule is not about nodes. */
     private List<Object> anchors(FactBase facts) {
         if (rule.anchor() < 0) {
