@@ -2,7 +2,9 @@ package io.tocsin.api;
 
 import io.tocsin.api.answer.AlertGroup;
 import io.tocsin.bus.AlertJson;
+import io.tocsin.bus.TelemetryJson;
 import io.tocsin.model.Because;
+import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.RuleInfo;
@@ -10,6 +12,7 @@ import io.tocsin.model.Text;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.monitor.port.Query;
 import io.tocsin.platform.call.Port;
+import io.tocsin.record.ReadingSelection;
 import io.tocsin.replay.Replays;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
@@ -26,6 +29,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /** Explains why an alert exists, which readings are behind it, why a rule has or had no finding, and who would hear of an alert. */
 final class WhyRoutes {
@@ -88,6 +92,8 @@ final class WhyRoutes {
                         .parameters("node", "cluster", "at"),
                 HttpRoute.get("/api/v1/alerts/:id/readings", Access.VIEWER, this::readings)
                         .parameters("before"),
+                HttpRoute.get("/api/v1/clusters/:cluster/excerpt", Access.VIEWER, this::excerpt)
+                        .parameters("metric", "type", "since"),
                 HttpRoute.get("/api/v1/recordings", Access.VIEWER, ctx -> Responses.send(ctx, replays.recordings())),
                 HttpRoute.get("/api/v1/routes/test", Access.VIEWER, this::testRoutes)
                         .parameters("label", "at", "time_zone"));
@@ -143,6 +149,30 @@ final class WhyRoutes {
         String id = ctx.pathParam("id");
         Responses.send(
                 ctx, reads.read(() -> AlertRoutes.stored(history, id)).compose(known -> replays.behind(id, before)));
+    }
+
+    private void excerpt(RoutingContext ctx) {
+        RequestParameters parameters = RequestParameters.of(ctx);
+        List<String> metrics = parameters.texts("metric");
+        List<String> types = parameters.texts("type");
+        Duration since = parameters.duration("since", Duration.ZERO);
+        if (since.compareTo(Duration.ofDays(Replays.MAX_DAYS)) > 0) {
+            throw HttpFault.invalid(
+                    "since: " + Text.duration(since) + " is too long; allowed: at most " + Replays.MAX_DAYS + "d");
+        }
+        if (metrics.size() > ReadingSelection.MAX_METRICS) {
+            throw HttpFault.invalid(
+                    "metric: given " + metrics.size() + " times; allowed: at most " + ReadingSelection.MAX_METRICS);
+        }
+        for (String type : types) {
+            if (!TelemetryJson.types().contains(type)) {
+                throw HttpFault.invalid(
+                        "type: found " + HttpFault.quoted(type) + DidYouMean.hintWithAll(type, TelemetryJson.types()));
+            }
+        }
+        String cluster = RequestParameters.path(ctx, "cluster", "cluster", 256);
+        Responses.send(
+                ctx, replays.ofMetrics(cluster, new ReadingSelection(Set.copyOf(metrics), Set.copyOf(types)), since));
     }
 
     private void testRoutes(RoutingContext ctx) {

@@ -34,6 +34,7 @@ import io.tocsin.cli.rules.RulesCommand;
 import io.tocsin.cli.rules.TestCommand;
 import io.tocsin.cli.rules.TuneCommand;
 import io.tocsin.cli.rules.WhyNotCommand;
+import io.tocsin.cli.rules.draft.TryCommand;
 import io.tocsin.cli.run.CheckCommand;
 import io.tocsin.cli.run.ConfigCommand;
 import io.tocsin.cli.run.DemoCommand;
@@ -136,6 +137,7 @@ public final class Cli {
         all.put("run", () -> new RunCommand());
         all.put("check", () -> new CheckCommand());
         all.put("test", () -> new TestCommand());
+        all.put("try", () -> new TryCommand());
         all.put("replay", () -> new ReplayCommand());
         all.put("tune", () -> new TuneCommand());
         all.put("alerts", () -> new AlertsCommand());

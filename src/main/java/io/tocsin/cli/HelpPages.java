@@ -29,7 +29,7 @@ final class HelpPages {
             new Group("Alerts", "alerts watch why ack unack escalate resolve note silence hands-off report"),
             new Group("On call and notifications", "oncall page route notify"),
             new Group("Sources", "add remove targets checkin webhook change forget"),
-            new Group("Rules", "rules new test why-not tune replay"),
+            new Group("Rules", "rules new try test why-not tune replay"),
             new Group("Administration", "expose user token key backup restore bench completion help"));
 
     private HelpPages() {}

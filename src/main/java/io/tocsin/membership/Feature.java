@@ -51,6 +51,8 @@ public enum Feature {
     TEST_PAGES(31, "test pages"),
     /** An earlier release that takes over their cluster would route them by the rules, and resolve them as back to normal. */
     COLLEAGUE_PAGES(32, "paging a rota or person"),
+    /** The query {@code newest-readings}. */
+    METRIC_EXCERPTS(32, "excerpts of named metrics"),
     /** All that rules, tables and scenarios can say. Raise its version in each release that adds to that. */
     RULE_LANGUAGE(32, "the rules of this release");
 
@@ -78,6 +80,7 @@ public enum Feature {
             case "incident", "silenced", "figures", "receivers", "facts" -> ALERT_QUERIES;
             case "notified" -> NOTIFIED_QUERY;
             case "team-choices" -> TEAM_CHOICES_QUERY;
+            case "newest-readings" -> METRIC_EXCERPTS;
             case "routed" -> ROUTING_QUERY;
             case "rule-inputs", "route-test", "route-test-clusters" -> RULE_QUERIES;
             default -> null;

@@ -32,6 +32,8 @@ public record Excerpt(RecordingHeader header, String cluster, Instant from, Inst
     @Limit("MiB of the readings behind one alert")
     private static final int MAX_MB = 8;
 
+    static final String TOO_LARGE = "the readings take more than " + MAX_MB + " MiB";
+
     /** The reason for what is missing before the first file. */
     public static final String BEFORE_THE_RECORDING = "the recording does not reach back that far";
 
@@ -217,8 +219,7 @@ public record Excerpt(RecordingHeader header, String cluster, Instant from, Inst
         try (RecordingFileWriter file = new RecordingFileWriter(out, header)) {
             for (RecordingEntry entry : entries) {
                 if (file.size() > (MAX_MB << 20) - (1 << 19)) {
-                    file.write(new RecordingEntry.Gap(
-                            0, entry.at(), 0, 0, "the readings take more than " + MAX_MB + " MiB"));
+                    file.write(new RecordingEntry.Gap(0, entry.at(), 0, 0, TOO_LARGE));
                     break;
                 }
                 file.write(entry);
@@ -248,11 +249,14 @@ public record Excerpt(RecordingHeader header, String cluster, Instant from, Inst
         }
     }
 
+    static boolean mayBeCut(byte[] bytes) {
+        return bytes.length > (MAX_MB << 20) - (1 << 19);
+    }
+
     /** As the API gives it: {@code {cluster, from, to, readings, gaps, recording}}, the last being its bytes in Base64. */
     public JsonObject json() {
         byte[] bytes = bytes();
-        boolean mayBeCut = bytes.length > (MAX_MB << 20) - (1 << 19);
-        Excerpt written = mayBeCut ? read(bytes, cluster, from, to) : this;
+        Excerpt written = mayBeCut(bytes) ? read(bytes, cluster, from, to) : this;
         JsonArray gaps = new JsonArray();
         written.gaps()
                 .forEach(gap -> gaps.add(

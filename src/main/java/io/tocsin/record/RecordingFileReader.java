@@ -131,7 +131,7 @@ public final class RecordingFileReader implements AutoCloseable {
     }
 
     /** Leaves out the {@link SkippedSeries}, given the names of the metrics that rules read. Call it before {@link #next}. */
-    void skipUnread(Predicate<String> isRead) {
+    public void skipUnread(Predicate<String> isRead) {
         entries.telemetry.skipUnread(isRead);
     }
 

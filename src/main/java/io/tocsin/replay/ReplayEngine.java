@@ -100,7 +100,7 @@ public final class ReplayEngine implements AutoCloseable {
     private final RuleSet rules;
     private final Function<RecordedSettings, RuleSet> rulesUnder;
     private final String folder;
-    private final WorkTracker tracker = new WorkTracker(System::nanoTime);
+    private final WorkTracker tracker;
     private final ReplayOutcome outcome = new ReplayOutcome();
     private final Map<String, Cluster> clusters = new HashMap<>();
     private final Map<Integer, Lane> lanes = new HashMap<>();
@@ -123,6 +123,17 @@ public final class ReplayEngine implements AutoCloseable {
      * @param rulesUnder the rules to run where some settings were in force; the same object for the same rules
      */
     ReplayEngine(RuleSet rules, String folder, Function<RecordedSettings, RuleSet> rulesUnder) {
+        this(rules, folder, rulesUnder, new WorkTracker(System::nanoTime));
+    }
+
+    /** For one rule set, on a thread whose work is tracked already. */
+    public ReplayEngine(RuleSet rules, WorkTracker tracker) {
+        this(rules, "", recorded -> rules, tracker);
+    }
+
+    private ReplayEngine(
+            RuleSet rules, String folder, Function<RecordedSettings, RuleSet> rulesUnder, WorkTracker tracker) {
+        this.tracker = tracker;
         this.rules = rules;
         this.rulesUnder = rulesUnder;
         this.folder = folder;
@@ -138,7 +149,7 @@ public final class ReplayEngine implements AutoCloseable {
     }
 
     /** The monitor of a cluster after the entries so far; null while it is closed. */
-    ClusterMonitor monitor(String cluster) {
+    public ClusterMonitor monitor(String cluster) {
         return clusters.containsKey(cluster) ? clusters.get(cluster).monitor() : null;
     }
 

@@ -14,6 +14,7 @@ import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.platform.process.HeapNearlyFull;
 import io.tocsin.record.Excerpt;
+import io.tocsin.record.ReadingSelection;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -237,6 +239,52 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
         });
     }
 
+    @Override
+    public Future<Buffer> ofMetrics(String cluster, ReadingSelection selection, Duration period) {
+        Instant now = member.clock.instant();
+        Future<JsonObject> excerpt = period.isZero()
+                ? newest(cluster, selection)
+                : recorded(new MetricCutter.Request(cluster, selection, now.minus(period), now));
+        return excerpt.compose(json -> vertx.executeBlocking(json::toBuffer, false));
+    }
+
+    private Future<JsonObject> newest(String cluster, ReadingSelection selection) {
+        return member.ports
+                .queries()
+                .caller(CUT_LIMIT)
+                .ask(Query.newestReadings(cluster, selection.json(), ExcerptCutter.maxReadings()));
+    }
+
+    private Future<JsonObject> recorded(MetricCutter.Request request) {
+        return askAll(request.json().put("what", "metrics"), MEMBER_LIMIT).compose(answers -> {
+            Future<Object> own = answers.values().iterator().next();
+            if (own.failed()) {
+                return Future.failedFuture(own.cause());
+            }
+            List<JsonObject> parts = answers.values().stream()
+                    .filter(Future::succeeded)
+                    .map(part -> (JsonObject) part.result())
+                    .toList();
+            return thread.submit(checkTime -> MetricCutter.join(parts, ExcerptCutter.maxReadings()))
+                    .compose(joined -> elsewhere(answers).compose(others -> orNewest(joined, request, others)));
+        });
+    }
+
+    private Future<JsonObject> orNewest(JsonObject recorded, MetricCutter.Request request, String elsewhere) {
+        Optional<String> outdated = MetricCutter.whyOutdated(recorded);
+        if (outdated.isPresent()) {
+            return newest(request.cluster(), request.selection())
+                    .map(json ->
+                            withNote(json, "there are only the newest readings, as " + outdated.get() + elsewhere));
+        }
+        boolean whole = elsewhere.isEmpty() || recorded.getJsonArray("gaps").isEmpty();
+        return Future.succeededFuture(whole ? recorded : withNote(recorded, "a part is missing" + elsewhere));
+    }
+
+    private static JsonObject withNote(JsonObject excerpt, String note) {
+        return excerpt.put("notes", excerpt.getJsonArray("notes").copy().add(note));
+    }
+
     private static Excerpt withMembers(Excerpt excerpt, List<String> unanswered) {
         return unanswered.isEmpty() ? excerpt : excerpt.withHint(mayBeOn(unanswered));
     }
@@ -287,6 +335,7 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
                 case "reach" -> vertx.executeBlocking(recording::json, false);
                 case "why-not" -> whyNotHere(request);
                 case "excerpt" -> excerptHere(request);
+                case "metrics" -> metricsHere(MetricCutter.Request.of(request));
                 default -> throw new IllegalArgumentException("unknown request");
             };
             return answer.recover(fault -> Refusals.code(fault) > 0
@@ -315,6 +364,13 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
                 return answer;
             }
         }
+    }
+
+    private Future<Object> metricsHere(MetricCutter.Request request) {
+        long began = System.nanoTime();
+        DoubleSupplier timeUsed = () -> stopping ? 1 : (System.nanoTime() - began) / (double) CUT_LIMIT.toNanos();
+        return thread.submit(checkTime -> MetricCutter.cut(recording, request, ExcerptCutter.maxReadings(), timeUsed)
+                .json());
     }
 
     private Future<Object> excerptHere(JsonObject request) {

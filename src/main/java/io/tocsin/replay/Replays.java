@@ -1,6 +1,7 @@
 package io.tocsin.replay;
 
 import io.tocsin.model.Limit;
+import io.tocsin.record.ReadingSelection;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -10,6 +11,9 @@ import java.time.Duration;
 public interface Replays {
     @Limit("seconds that a replay on a running member may wait and run")
     int MAX_SECONDS = 60;
+
+    @Limit("days of the excerpt of named metrics")
+    int MAX_DAYS = 31;
 
     /** How long a request may wait and run on one member. */
     Duration TIME_LIMIT = Duration.ofSeconds(MAX_SECONDS);
@@ -33,6 +37,14 @@ public interface Replays {
      * @param lead how much of the time before the alert began is wanted
      */
     Future<Buffer> behind(String alertId, Duration lead);
+
+    /**
+     * The readings of some metrics up to now, as the JSON of a {@link io.tocsin.record.MetricExcerpt}. They are only the newest ones if
+     * no recording reaches the present.
+     *
+     * @param period zero for the newest ones
+     */
+    Future<Buffer> ofMetrics(String cluster, ReadingSelection selection, Duration period);
 
     /** {@code {members: [...], unanswered: [...]}}: how far back the recording of each member reaches. */
     Future<JsonObject> recordings();

@@ -35,7 +35,7 @@ public final class CaseThreads {
     }
 
     /** A case did not end; the message says why. */
-    static final class StuckException extends Exception {
+    public static final class StuckException extends Exception {
         private static final long serialVersionUID = 1;
 
         StuckException(String why) {
@@ -55,7 +55,7 @@ public final class CaseThreads {
      * @param work the case; it reports each action to the tracker
      * @throws StuckException if an action exceeds the limit, or too many threads are stuck already
      */
-    <T> T run(Function<WorkTracker, T> work) throws StuckException {
+    public <T> T run(Function<WorkTracker, T> work) throws StuckException {
         if (stuck() >= MAX_STUCK) {
             throw new StuckException("not run, as the rules of " + MAX_STUCK + " earlier cases have not returned yet");
         }

@@ -14,6 +14,7 @@ import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.lane.RecordedCluster;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.record.Excerpt;
+import io.tocsin.record.ReadingSelection;
 import io.tocsin.record.RecordingFolder;
 import io.tocsin.record.RecordingSettings;
 import io.tocsin.store.Store;
@@ -26,7 +27,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -227,6 +230,52 @@ class AlertReadingsTest {
                         new Excerpt.Gap(excerpt.from(), minute(60), Excerpt.BEFORE_THE_RECORDING),
                         new Excerpt.Gap(minute(90).minusSeconds(30), minute(105), "a file is missing"));
         assertReplays(excerpt, life("n1").alert());
+    }
+
+    private static MetricCutter.Request loadFrom(int from, int to) {
+        return new MetricCutter.Request(
+                "east", new ReadingSelection(Set.of("lo*"), Set.of()), minute(from), minute(to));
+    }
+
+    @Test
+    void excerptOfMetricsThatIsTooLargeOrTooSlowLosesItsOldestPart() throws IOException {
+        record(member("one"), 0, 80, AlertReadingsTest::loads);
+        AtomicInteger looks = new AtomicInteger();
+
+        Excerpt whole =
+                MetricCutter.cut(member("one"), loadFrom(20, 79), 1000, () -> 0).excerpt();
+        Excerpt large =
+                MetricCutter.cut(member("one"), loadFrom(20, 79), 63, () -> 0).excerpt();
+        Excerpt slow = MetricCutter.cut(
+                        member("one"), loadFrom(20, 79), 1000, () -> looks.incrementAndGet() > 1 ? 0.6 : 0)
+                .excerpt();
+
+        assertThat(whole.gaps()).isEmpty();
+        assertThat(large.gaps())
+                .containsExactly(new Excerpt.Gap(
+                        minute(20), minute(69), "the oldest part is left out, as there are more than 63 readings"));
+        assertThat(slow.gaps())
+                .containsExactly(new Excerpt.Gap(
+                        minute(20), minute(75), "the oldest part is left out, as reading the recording took too long"));
+    }
+
+    @Test
+    void excerptOfMetricsIsJoinedAcrossAFailover() throws IOException {
+        record(member("one"), 0, 80, AlertReadingsTest::loads);
+        record(member("two"), 81, 100, AlertReadingsTest::loads);
+
+        Excerpt joined = Excerpt.fromJson(MetricCutter.join(
+                List.of(
+                        MetricCutter.cut(member("two"), loadFrom(0, 99), 1000, () -> 0)
+                                .json(),
+                        MetricCutter.cut(member("one"), loadFrom(0, 99), 1000, () -> 0)
+                                .json()),
+                1000));
+
+        assertThat(joined.gaps()).extracting(Excerpt.Gap::from).containsExactly(minute(80));
+        assertThat(ReplayEngine.replay(joined, rules).alerts())
+                .hasSize(2)
+                .allMatch(one -> one.firedAt().equals(life("n1").alert().firedAt()));
     }
 
     @Test

@@ -135,8 +135,13 @@ public final class ApiClient {
 
     /** The same for a document that the member has to replay its recording for, which may take a minute. */
     public JsonNode getReplayed(String path) {
+        return document(path, requestReplayed(path));
+    }
+
+    /** The response to such a request, whatever its status. */
+    public Response requestReplayed(String path) {
         readTimeout = LONG_COMMAND_TIMEOUT.plusSeconds(5);
-        return get(path);
+        return request(path);
     }
 
     /**

@@ -67,7 +67,8 @@ public final class RouteCommand extends CommandGroup {
                 .encode());
     }
 
-    private static RoutePreview.Setup setup(LoadedConfig loaded, ClusterSketch cluster) {
+    /** What a configuration decides about the alerts of a cluster. */
+    public static RoutePreview.Setup setup(LoadedConfig loaded, ClusterSketch cluster) {
         Settings settings = loaded.settings();
         return new RoutePreview.Setup(
                 ReferenceCheck.recipients(loaded),

@@ -14,6 +14,7 @@ import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.RuleChange;
 import io.tocsin.monitor.query.ChartLimit;
 import io.tocsin.monitor.query.LaneQueries;
+import io.tocsin.monitor.query.NewestReadingsService;
 import io.tocsin.monitor.query.RecentHistory;
 import io.tocsin.monitor.query.RouteTestService;
 import io.tocsin.monitor.query.RuleInputService;
@@ -77,6 +78,7 @@ public final class LaneVerticle extends VerticleBase {
     private LaneMeters meters;
     private WhyNotService whyNot;
     private RuleInputService ruleInputs;
+    private NewestReadingsService newestReadings;
     private RouteTestService routeTests;
     private TimeLimitedExecutor sideExecutor;
     private RecentHistory history;
@@ -153,6 +155,7 @@ public final class LaneVerticle extends VerticleBase {
         sideExecutor = new TimeLimitedExecutor(vertx);
         whyNot = new WhyNotService(vertx, registry);
         ruleInputs = new RuleInputService(vertx, now());
+        newestReadings = new NewestReadingsService(vertx);
         routeTests = new RouteTestService(vertx, settings.mapping());
 
         history = new RecentHistory(vertx, lane, charts.forLane(lane), registry);
@@ -442,6 +445,8 @@ public final class LaneVerticle extends VerticleBase {
                 case "route-test-clusters" ->
                     routeTests.clusters(query, monitors.byCluster().values());
                 case "rule-inputs" -> ruleInputs.answer(monitors.byCluster().values(), monitors.rules(), now());
+                case "newest-readings" ->
+                    monitor == null ? Future.succeededFuture() : newestReadings.answer(query, monitor, now());
                 case "clusters" -> Future.succeededFuture(clusters());
                 case "series", "history" -> monitor == null ? Future.succeededFuture() : history.answer(query, now());
                 default -> Future.succeededFuture(LaneQueries.answer(query, monitors.byCluster(), monitors.rules()));

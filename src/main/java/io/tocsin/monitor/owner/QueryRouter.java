@@ -188,7 +188,7 @@ final class QueryRouter implements Queries {
     private Future<List<JsonObject>> requestMember(String member, JsonObject query) {
         DeliveryOptions timeout = switch (query.getString("what")) {
             case "why-not", "rule-inputs" -> WHY_NOT_TIMEOUT;
-            case "route-test" -> SIMULATION_TIMEOUT;
+            case "route-test", "newest-readings" -> SIMULATION_TIMEOUT;
             default -> TIMEOUT;
         };
         // earlier releases answer a query that they do not know with their rules

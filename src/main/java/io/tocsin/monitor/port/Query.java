@@ -204,6 +204,18 @@ public record Query<R>(Class<R> result, JsonObject json) {
                 .with("mark", mark);
     }
 
+    /**
+     * The newest readings of some metrics, as the JSON of a {@code MetricExcerpt}.
+     *
+     * @param selection the JSON of a {@code ReadingSelection}
+     */
+    public static Query<JsonObject> newestReadings(String cluster, JsonObject selection, long most) {
+        return of(JsonObject.class, "newest-readings")
+                .with("cluster", cluster)
+                .with("selection", selection)
+                .with("limit", most);
+    }
+
     /** The health of a cluster during the last time. */
     public static Query<JsonObject> history(String cluster, Duration last) {
         return of(JsonObject.class, "history").with("cluster", cluster).with("since_ms", last.toMillis());

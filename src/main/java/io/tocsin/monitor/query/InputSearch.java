@@ -125,12 +125,12 @@ final class InputSearch {
     }
 
     /** The name under which the readings of a counter arrive, if there are some. */
-    private static Optional<String> rateOf(String counter, Collection<String> names) {
+    static Optional<String> rateOf(String counter, Collection<String> names) {
         return Optional.of(counter.replaceFirst("_total$", "") + "_per_second").filter(names::contains);
     }
 
     /** The shortest name that differs in case, or by a prefix or suffix such as {@code _total}. */
-    private static Optional<String> extended(String wanted, Collection<String> names) {
+    static Optional<String> extended(String wanted, Collection<String> names) {
         String one = "_" + wanted.toLowerCase(Locale.ROOT) + "_";
         return names.stream()
                 .filter(name -> {

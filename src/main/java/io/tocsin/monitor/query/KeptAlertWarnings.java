@@ -23,11 +23,11 @@ import java.util.stream.Stream;
  * Warns of each {@code staysWhile} whose series has a label that the alert which it holds lacks. Any value of that label keeps the alert
  * open, so an idle spare pool would outlast the repair of the one that failed.
  */
-final class KeptAlertWarnings {
+public final class KeptAlertWarnings {
     private KeptAlertWarnings() {}
 
     /** One warning for each such call, with one alert as its example; call it on the lane's thread. */
-    static List<RuleProblem> of(Collection<ClusterMonitor> monitors, RuleSet rules) {
+    public static List<RuleProblem> of(Collection<ClusterMonitor> monitors, RuleSet rules) {
         Map<String, KeepingText.JoinedByLabels> unreported = new HashMap<>();
         for (RuleInfo rule : rules.rules()) {
             unreported.computeIfAbsent(rule.ref().name(), name -> KeepingText.joinedByLabels(rule));

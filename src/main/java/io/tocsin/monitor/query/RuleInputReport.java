@@ -110,7 +110,11 @@ public final class RuleInputReport {
         if (clusters.size() < 2 || views.stream().noneMatch(one -> one.getBoolean("summed", false))) {
             return null;
         }
-        return views.get(0).getString("input") + " stops at the cluster: its series in "
+        return stopsAtCluster(views.get(0).getString("input"), clusters);
+    }
+
+    static String stopsAtCluster(String input, Set<String> clusters) {
+        return input + " stops at the cluster: its series in "
                 + Text.cut(String.join(", ", clusters), 200)
                 + " are added up separately; for one sum, give them the same label cluster";
     }
@@ -119,7 +123,7 @@ public final class RuleInputReport {
         return rule.getJsonArray("inputs").stream().map(JsonObject.class::cast);
     }
 
-    private static boolean haveNothingInCommon(Collection<Set<String>> sets) {
+    static boolean haveNothingInCommon(Collection<Set<String>> sets) {
         return !sets.isEmpty()
                 && sets.iterator().next().stream()
                         .noneMatch(one -> sets.stream().allMatch(set -> set.contains(one)));

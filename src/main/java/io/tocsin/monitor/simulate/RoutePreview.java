@@ -228,7 +228,8 @@ public final class RoutePreview {
         return new Standing(finding, ASSUMED, List.of(), 0);
     }
 
-    private static Finding finding(Alert open) {
+    /** A finding whose alert is routed like an open one. */
+    public static Finding finding(Alert open) {
         Finding finding = Finding.of(open.alertType(), open.node()).subject(open.subject());
         return labelled(finding.severity(open.severity(), open.message()), open.labels());
     }

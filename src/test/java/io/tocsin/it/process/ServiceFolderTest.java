@@ -48,6 +48,7 @@ class ServiceFolderTest {
             strings = {
                 "check",
                 "add mine",
+                "try mine",
                 "rules update",
                 "test rules/site",
                 "test --junit mine",

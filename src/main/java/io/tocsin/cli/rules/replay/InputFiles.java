@@ -27,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Opens the input of a replay: recordings, or CSV files and responses of Prometheus, recognized by their first bytes. */
 final class InputFiles {
@@ -49,6 +50,11 @@ final class InputFiles {
      * @throws ReplayFault if a file is not valid
      */
     static EntrySource open(List<Path> paths, Set<String> receivers) throws IOException {
+        return open(paths, receivers, any -> true);
+    }
+
+    /** The same, where a recording may skip most series of the metrics that are not read. */
+    static EntrySource open(List<Path> paths, Set<String> receivers, Predicate<String> isRead) throws IOException {
         Set<Path> files = new TreeSet<>();
         List<String> notes = new ArrayList<>();
         for (Path path : paths) {
@@ -76,7 +82,9 @@ final class InputFiles {
             throw new ReplayFault(name(others.get(0)) + ": is not a recording, but " + name(recordings.get(0))
                     + " is one; replay them separately");
         }
-        return recordings.isEmpty() ? new ImportSource(imported, receivers) : new RecordingSource(recordings, notes);
+        return recordings.isEmpty()
+                ? new ImportSource(imported, receivers)
+                : new RecordingSource(recordings, notes, isRead);
     }
 
     /** The files of a folder, without those that have no entries, as after a full disk. */
@@ -236,6 +244,7 @@ final class InputFiles {
 
         private final List<String> notes;
         private final Iterator<Part> parts;
+        private final Predicate<String> isRead;
         private final long totalLength;
         private long readBefore;
         private Part last;
@@ -246,7 +255,8 @@ final class InputFiles {
          *
          * @param notes of what was left out already
          */
-        RecordingSource(List<Path> files, List<String> notes) throws IOException {
+        RecordingSource(List<Path> files, List<String> notes, Predicate<String> isRead) throws IOException {
+            this.isRead = isRead;
             this.notes = new ArrayList<>(notes);
             List<Part> all = new ArrayList<>();
             for (Path file : files) {
@@ -281,6 +291,7 @@ final class InputFiles {
                 header = part.header;
                 last = part;
                 reader = new RecordingFileReader(part.path);
+                reader.skipUnread(isRead);
             }
         }
 

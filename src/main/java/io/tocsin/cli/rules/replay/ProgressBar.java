@@ -4,7 +4,7 @@ import io.tocsin.cli.output.Terminal;
 import java.util.Locale;
 
 /** Shows the progress of a replay in the last line of a terminal; prints nothing elsewhere. */
-final class ProgressBar {
+public final class ProgressBar {
     private static final String ERASE_LINE = "\r\u001b[K";
     private static final long MIN_INTERVAL_NANOS = 100_000_000;
     private static final double MIN_SECONDS_FOR_RATE = 0.5;
@@ -15,12 +15,14 @@ final class ProgressBar {
     private long began;
     private long last;
 
-    ProgressBar(Terminal terminal, boolean quiet) {
+    /** One that shows nothing if it is to be quiet. */
+    public ProgressBar(Terminal terminal, boolean quiet) {
         this.terminal = terminal;
         this.shown = terminal.errIsTerminal() && !quiet;
     }
 
-    void show(String text) {
+    /** Shows what is being done. */
+    public void show(String text) {
         if (shown) {
             terminal.err().print(ERASE_LINE + text);
             terminal.err().flush();
@@ -28,7 +30,7 @@ final class ProgressBar {
     }
 
     /** Shows the progress, at most ten times a second. */
-    void show(double progress, long readings) {
+    public void show(double progress, long readings) {
         long now = System.nanoTime();
         if (!shown || now - last < MIN_INTERVAL_NANOS) {
             return;
@@ -49,7 +51,8 @@ final class ProgressBar {
                         : String.format(Locale.ROOT, ", %,.0f a second", readings / seconds)));
     }
 
-    void clear() {
+    /** Empties the line. */
+    public void clear() {
         show("");
     }
 }

@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Set;
 
 /** Compares the alerts of two rule sets over the same input. */
-final class ReplayDifference {
+public final class ReplayDifference {
     private static final Duration TOLERANCE = Duration.ofSeconds(1);
 
     /** How an alert differs under the new rules. */
-    enum Change implements Wire {
+    public enum Change implements Wire {
         /** It exists only under the new rules. */
         NEW,
         /** It exists only under the old rules. */
@@ -46,7 +46,7 @@ final class ReplayDifference {
         TOLD_OTHERWISE;
 
         /** For people. */
-        String text() {
+        public String text() {
             return this == TOLD_OTHERWISE ? "notifies differently" : wire().replace('_', ' ');
         }
     }
@@ -58,9 +58,9 @@ final class ReplayDifference {
      * @param after under the new rules; null if it exists only under the old ones
      * @param changes how it differs; empty if it does not
      */
-    record Pair(AlertKey key, ReplayedAlert before, ReplayedAlert after, Set<Change> changes) {
+    public record Pair(AlertKey key, ReplayedAlert before, ReplayedAlert after, Set<Change> changes) {
         /** The alert under the new rules, else the one under the old rules. */
-        ReplayedAlert newest() {
+        public ReplayedAlert newest() {
             return after != null ? after : before;
         }
 
@@ -83,7 +83,7 @@ final class ReplayDifference {
      *
      * @param before null for none: then every alert is a pair without changes
      */
-    static ReplayDifference between(ReplayOutcome before, ReplayOutcome after) {
+    public static ReplayDifference between(ReplayOutcome before, ReplayOutcome after) {
         ReplayDifference difference = new ReplayDifference(after);
         if (before == null) {
             after.alerts().forEach(alert -> difference.pairs.add(new Pair(alert.key(), null, alert, Set.of())));
@@ -168,7 +168,7 @@ final class ReplayDifference {
     }
 
     /** Every alert, by the time at which it fired. */
-    List<Pair> pairs() {
+    public List<Pair> pairs() {
         return pairs;
     }
 
