@@ -304,7 +304,7 @@ final class PhoneReceiver implements Receiver {
         message.toOwnNumber = confirmed;
         Wording wording = calls
                 ? spoken(CallText.speakable(text.text()), takesAnswers && test)
-                : written(words -> page ? words.ofTestPage(settings.name(), text) : SmsText.plain(text.text()));
+                : written(words -> page ? words.ofTestPage(settings.name(), text) : SmsText.plain(text));
         return sender.send(message, text.number(), confirmed, wording)
                 .compose(
                         over -> confirmed && over.confirmed() ? health.works().map(over) : Future.succeededFuture(over))

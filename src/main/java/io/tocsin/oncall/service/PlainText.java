@@ -6,7 +6,7 @@ import java.time.Instant;
  * A message to a person that is about no alert. It passes by the outbox, and is sent once.
  *
  * @param purpose why it is sent
- * @param text one or two sentences, fit to be read or spoken; a secret if it has a code
+ * @param text one or two sentences, fit to be read or spoken, or the lines of a notice or report; a secret if it has a code
  * @param number where an SMS or call goes, in the format E.164; not yet the person's if the text has a code. Null for other receivers
  * @param title the fact of a notice in a few words, where messages have a title; null for the usual one
  * @param testAt when the test began, which the response to a test page names; null for other texts

@@ -1,5 +1,6 @@
 package io.tocsin.oncall.service;
 
+import java.util.stream.Stream;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Headline;
@@ -25,23 +26,34 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Words the news about a person's duties. Times and counts come before details, because an SMS is cut. */
+/** Words the news about a person's duties. The open problems come first, then the shifts in their order, each on a line. */
 final class ShiftNoticeText {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.ENGLISH);
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE d MMM", Locale.ENGLISH);
     private static final int MOST_NAMED = 3;
+    private static final int MOST_PROBLEMS = 10;
+
+    /** How many shifts are listed after a change, and how many otherwise. */
+    private static final int SHIFTS_AFTER_CHANGE = 5;
+
+    private static final int USUAL_SHIFTS = 2;
     private static final int MAX_DETAIL = 100;
 
     /** With more open alerts, the notice counts alerts instead of problems. */
     private static final int MOST_FOLDED = 1000;
 
     private final Plan plan;
+    private final boolean onlyCovers;
     private final Function<Duty, String> away;
     private final ZoneId zone;
     private final Instant now;
 
-    /** @param away gives the person in whose place somebody has a duty, as that person is away; null if there is none */
-    ShiftNoticeText(Plan plan, Function<Duty, String> away, Instant now) {
+    /**
+     * @param onlyCovers whether the plan has only the duties in place of people who are away, so that it is no list of all shifts
+     * @param away gives the person in whose place somebody has a duty, as that person is away; null if there is none
+     */
+    ShiftNoticeText(Plan plan, boolean onlyCovers, Function<Duty, String> away, Instant now) {
+        this.onlyCovers = onlyCovers;
         this.away = away;
         this.plan = plan;
         this.zone = plan.night().zone();
@@ -50,48 +62,62 @@ final class ShiftNoticeText {
 
     /** Reads the open alerts if a shift begins. Blocks. */
     String of(News news, History history, List<Silence> silences) {
-        List<String> sentences = new ArrayList<>();
-        List<Duty> given = wholeShifts(news.gained());
-        // a duty that has just been given is named once
-        List<Duty> usual =
-                news.beginning().stream().filter(one -> !given.contains(one)).toList();
-        List<Duty> running =
-                wholeShifts(news.gained().stream().filter(this::hasBegun).toList());
-        List<Duty> longer = given.stream()
-                .filter(one -> hasBegun(one) && !running.contains(one))
-                .toList();
-        List<Duty> coming = given.stream().filter(one -> !hasBegun(one)).toList();
-        // where an edit has moved a shift, its new times say all
+        // a shift that was announced for later may have been brought forward to now
+        List<Duty> beginning = Stream.concat(news.beginning().stream(), news.gained().stream().filter(this::hasBegun)).toList();
+        boolean begins = !beginning.isEmpty();
+        List<Silence> silenced = begins ? during(wholeShifts(beginning), silences) : List.of();
+        List<String> lines = new ArrayList<>(begins ? situation(history, silenced.size()) : List.of());
+        // where an edit has moved the turns, the list of shifts says all
         List<Duty> lost = news.lost().stream()
-                .filter(one -> !reason(one).isEmpty() || given.stream().noneMatch(shift -> adjoin(shift, one)))
+                .filter(one -> news.gained().isEmpty() || hasBegun(one) || !reason(one).isEmpty())
                 .toList();
-        if (!running.isEmpty()) {
-            sentences.add("You are now on call " + first(running, one -> span(one) + reason(one, news)));
-        }
-        if (!longer.isEmpty()) {
-            sentences.add("You stay on call " + first(longer, one -> span(one) + reason(one, news)));
-        }
-        if (!coming.isEmpty()) {
-            sentences.add(nameOf(coming.get(0)) + " is " + first(coming, one -> span(one) + reason(one, news)));
-        }
-        if (!lost.isEmpty()) {
-            sentences.add("You are no longer on call " + first(lost, one -> span(one) + reason(one)));
-        }
-        if (!usual.isEmpty()) {
-            sentences.add("You are on call " + first(usual, this::span));
-        }
-        if (!news.beginning().isEmpty()) {
-            sentences.addAll(situation(history, during(news.beginning(), silences)));
-        }
-        return Text.clean(String.join(". ", sentences) + ".");
+        lines.addAll(first(lost, one -> "You are no longer on call " + span(one) + reason(one) + "."));
+        lines.addAll(shifts(news));
+        lines.addAll(first(silenced, one -> "Silenced: " + silence(one) + "."));
+        return lines.stream().map(Text::clean).collect(Collectors.joining("\n"));
     }
 
-    /** The first fact of the news. */
+    /** The next shifts without a gap, and then the later ones that are news. */
+    private List<String> shifts(News news) {
+        List<Duty> given = wholeShifts(news.gained());
+        List<Duty> all = plan.duties().stream()
+                .filter(one -> one.to().isAfter(now))
+                .sorted(Comparator.comparing(Duty::from))
+                .toList();
+        boolean changed = !given.isEmpty() || !news.lost().isEmpty();
+        int listed = onlyCovers ? 0 : Math.min(all.size(), changed ? SHIFTS_AFTER_CHANGE : USUAL_SHIFTS);
+        List<String> lines = new ArrayList<>();
+        all.subList(0, listed).forEach(one -> lines.add(shift(one, news, isNext(one) ? "Your next shift is" : "Then")));
+        List<Duty> later = all.subList(listed, all.size());
+        List<Duty> named = later.stream()
+                .filter(one -> given.contains(one) || news.beginning().contains(one))
+                .toList();
+        if (changed && !onlyCovers && later.size() > named.size()) {
+            lines.add("More shifts follow.");
+        }
+        lines.addAll(first(named, one -> shift(one, news, nameOf(one) + " is")));
+        if (all.isEmpty() && !onlyCovers) {
+            lines.add("You have no shift before " + DAY.format(plan.until().atZone(zone)) + ".");
+        }
+        return lines;
+    }
+
+    /** @param coming how the line begins if the shift is not yet at hand */
+    private String shift(Duty shift, News news, String coming) {
+        Duty gained = news.gained().stream().filter(shift::overlaps).findFirst().orElse(null);
+        if (gained == null) {
+            return (hasBegun(shift) || news.beginning().contains(shift) ? "You are on call" : coming) + " " + span(shift) + ".";
+        }
+        String start = hasBegun(gained) ? "You are now on call" : hasBegun(shift) ? "You stay on call" : coming;
+        return start + " " + span(shift) + reason(gained) + ".";
+    }
+
+    /** The main fact of the news. */
     String title(News news) {
-        if (news.gained().isEmpty() && !news.lost().isEmpty()) {
+        if (news.gained().isEmpty() && news.beginning().isEmpty()) {
             return "Your shifts have changed";
         }
-        List<Duty> named = news.gained().isEmpty() ? news.beginning() : news.gained();
+        List<Duty> named = news.beginning().isEmpty() || news.gained().stream().anyMatch(this::hasBegun) ? news.gained() : news.beginning();
         if (named.stream().anyMatch(this::hasBegun)) {
             return "You are now on call";
         }
@@ -106,21 +132,17 @@ final class ShiftNoticeText {
                 .toList();
     }
 
-    private static boolean adjoin(Duty one, Duty other) {
-        return one.rota().equals(other.rota())
-                && (one.to().equals(other.from()) || other.to().equals(one.from()));
-    }
-
     private boolean hasBegun(Duty duty) {
         return !duty.from().isAfter(now);
     }
 
     /** An override in a month is not the next shift of somebody who is on call next week. */
     private String nameOf(Duty coming) {
-        return plan.duties().stream()
-                        .anyMatch(one -> !hasBegun(one) && one.from().isBefore(coming.from()))
-                ? "Your new shift"
-                : "Your next shift";
+        return isNext(coming) ? "Your next shift" : "Your new shift";
+    }
+
+    private boolean isNext(Duty coming) {
+        return plan.duties().stream().noneMatch(one -> !hasBegun(one) && one.from().isBefore(coming.from()));
     }
 
     private List<Silence> during(List<Duty> duties, List<Silence> silences) {
@@ -132,7 +154,7 @@ final class ShiftNoticeText {
                 .toList();
     }
 
-    private List<String> situation(History history, List<Silence> silences) {
+    private List<String> situation(History history, int silences) {
         History.Page page = history.alerts(open(Set.of()));
         boolean whole = page.next() == null;
         List<Alert> named = problems(page.alerts());
@@ -142,17 +164,12 @@ final class ShiftNoticeText {
                         .filter(one -> one.severity() == Severity.CRITICAL)
                         .count()
                 : history.count(open(Set.of(Severity.CRITICAL)));
-        List<String> sentences = new ArrayList<>();
-        sentences.add((all == 0 ? "No open problems" : Text.counted(all, whole ? "open problem" : "open alert"))
+        List<String> lines = new ArrayList<>();
+        lines.add((all == 0 ? "No open problems" : Text.counted(all, whole ? "open problem" : "open alert"))
                 + (criticals == 0 ? "" : " (" + criticals + " critical)") + ", "
-                + (silences.isEmpty() ? "no silences" : Text.counted(silences.size(), "silence")));
-        if (!named.isEmpty()) {
-            sentences.add("Open: " + first(named, all, this::alert));
-        }
-        if (!silences.isEmpty()) {
-            sentences.add("Silenced: " + first(silences, this::silence));
-        }
-        return sentences;
+                + (silences == 0 ? "no silences" : Text.counted(silences, "silence")) + ".");
+        lines.addAll(first(named, MOST_PROBLEMS, all, one -> "• " + alert(one)));
+        return lines;
     }
 
     /** The alerts that stand for problems. Those that need somebody come first. */
@@ -174,18 +191,13 @@ final class ShiftNoticeText {
 
     private String alert(Alert alert) {
         return Text.cut(TimeText.in(Headline.of(alert), zone, now), MAX_DETAIL)
-                + (alert.acknowledged() ? " (acknowledged)" : "");
+                + (alert.acknowledged() ? " (acknowledged by " + Text.cut(alert.ack().by(), MAX_DETAIL) + ")" : "");
     }
 
     private String silence(Silence silence) {
         return Text.cut(silence.matchersText(), MAX_DETAIL)
                 + (silence.startsAt().isAfter(now) ? " from " + time(silence.startsAt()) : "")
                 + " until " + time(silence.endsAt());
-    }
-
-    /** Why the person has got a part of a shift. */
-    private String reason(Duty shift, News news) {
-        return reason(news.gained().stream().filter(shift::overlaps).findFirst().orElseThrow());
     }
 
     /** Why the person has got or lost a time, in parentheses; empty after an edit or for a holiday. */
@@ -225,12 +237,15 @@ final class ShiftNoticeText {
         return TIME.format(at.atZone(zone));
     }
 
-    private static <T> String first(List<T> items, Function<T, String> text) {
-        return first(items, items.size(), text);
+    private static <T> List<String> first(List<T> items, Function<T, String> line) {
+        return first(items, MOST_NAMED, items.size(), line);
     }
 
-    private static <T> String first(List<T> items, long count, Function<T, String> text) {
-        return items.stream().limit(MOST_NAMED).map(text).collect(Collectors.joining("; "))
-                + (count > MOST_NAMED ? "; and " + (count - MOST_NAMED) + " more" : "");
+    private static <T> List<String> first(List<T> items, int most, long count, Function<T, String> line) {
+        List<String> lines = new ArrayList<>(items.stream().limit(most).map(line).toList());
+        if (count > lines.size()) {
+            lines.add("And " + (count - lines.size()) + " more.");
+        }
+        return lines;
     }
 }

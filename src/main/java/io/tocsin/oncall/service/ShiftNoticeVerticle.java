@@ -177,7 +177,7 @@ final class ShiftNoticeVerticle extends VerticleBase {
             News news = known.news(plan, now);
             next.set(person, news.known());
             if (!news.isEmpty()) {
-                ShiftNoticeText words = new ShiftNoticeText(plan, this::awayFrom, now);
+                ShiftNoticeText words = new ShiftNoticeText(plan, onlyCovers, this::awayFrom, now);
                 String text = words.of(news, history, silences.get());
                 notices.add(new Notice(person, words.title(news), text, known, former.failures(person)));
             }

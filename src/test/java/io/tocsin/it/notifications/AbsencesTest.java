@@ -104,7 +104,7 @@ class AbsencesTest {
                 .asString()
                 .startsWith(
                         BOB
-                                + " Tocsin: You are now on call for oncall from now until Mon 30 Mar 00:00 CEST (ann is away).");
+                                + " Tocsin: No open problems, no silences.\nYou are now on call for oncall from now until Mon 30 Mar 00:00 CEST (ann is away).");
 
         tocsin.close();
         start(false);
