@@ -82,7 +82,8 @@ final class CommandRoutes {
         BodyFields fields = BodyFields.of(
                 ctx, CommandKeys.UNACK, "{\"requested_by\": \"ann\", \"message\": \"pressed by mistake\"}");
         String message = fields.optional("message", MAX_MESSAGE_LENGTH);
-        send(ctx, new Command.Withdraw(id(ctx), Caller.of(ctx).actorIn(fields, "requested_by"), message));
+        String givenBy = fields.optional("given_by", MAX_NAME_LENGTH);
+        send(ctx, new Command.Withdraw(id(ctx), Caller.of(ctx).actorIn(fields, "requested_by"), message, givenBy));
     }
 
     private void escalate(RoutingContext ctx) {

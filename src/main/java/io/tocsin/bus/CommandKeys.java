@@ -23,7 +23,7 @@ public final class CommandKeys {
             .with("for_team");
 
     /** Withdraws an acknowledgement. */
-    public static final CommandKeys UNACK = of("requested_by", "message");
+    public static final CommandKeys UNACK = of("requested_by", "message", "given_by");
 
     /** Resolves. */
     public static final CommandKeys RESOLVE = of("resolved_by");

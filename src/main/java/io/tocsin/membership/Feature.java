@@ -53,6 +53,8 @@ public enum Feature {
     COLLEAGUE_PAGES(32, "paging a rota or person"),
     /** The query {@code newest-readings}. */
     METRIC_EXCERPTS(32, "excerpts of named metrics"),
+    /** An earlier release would withdraw the acknowledgements of others too. */
+    NAMED_WITHDRAWAL(32, "withdrawing the acknowledgements of one person"),
     /** All that rules, tables and scenarios can say. Raise its version in each release that adds to that. */
     RULE_LANGUAGE(32, "the rules of this release");
 

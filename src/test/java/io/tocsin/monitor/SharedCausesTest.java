@@ -297,6 +297,17 @@ class SharedCausesTest extends SchedulesFixture {
     }
 
     @Test
+    void withdrawalByNameEndsOnlyThatPersonsAcknowledgement() {
+        bothAcknowledge(2);
+        Command ofBob = new Command.Withdraw(fixture.alert("switch").id(), "ann", null, "bob");
+
+        assertThat(fixture.command(at(3), ofBob.json()).reason()).isNull();
+        assertThat(fixture.alert("switch").teamAcks().people()).isEqualTo("ann");
+        assertThat(sent(3)).contains("3 db ACK_EXPIRED switch").noneMatch(one -> one.contains("shop"));
+        assertThat(fixture.command(at(4), ofBob.json()).reason()).endsWith("is not acknowledged by bob");
+    }
+
+    @Test
     void causeThatGetsARowEscalatesByIt() {
         bothAcknowledge(2);
         fixture.restart(at(10), with(TABLE + "team=none,,web,boss after 30m\n"));

@@ -314,6 +314,14 @@ class TeamScopeTest extends SchedulesFixture {
     }
 
     @Test
+    void namingTheAuthorWithdrawsNothingOfAnotherTeam() {
+        String id = switchFails("shop", "db");
+        as("db", 2, ack(id));
+        assertThat(as("shop", 2, new Command.Withdraw(id, "sam", null, "eve")).reason())
+                .endsWith("and the acknowledgement for db does not");
+    }
+
+    @Test
     void silenceOfAWholeTeamStillLeavesTheOthersTheirOwnAlerts() {
         netSilences(0, "team=net");
         put(0, "switch", "sw1", "net", CRITICAL);

@@ -30,6 +30,9 @@ public final class UnackCommand extends RemoteCommand {
             description = "Reason, for those who are notified.")
     private String message;
 
+    @Option(names = "--given-by", paramLabel = "NAME", description = "Withdraw only what was acknowledged under this name, for whichever team.")
+    private String givenBy;
+
     @Mixin
     private ActorOption actor;
 
@@ -37,9 +40,12 @@ public final class UnackCommand extends RemoteCommand {
     protected int run() {
         ObjectNode body =
                 Json.object().put("requested_by", actor.name(terminal)).put("message", message);
+        Json.putIfSet(body, "given_by", givenBy);
         JsonNode alert = api().post(alertPath(id) + "/unack", body);
+        String remaining = Json.text(alert, "acknowledged_by");
+        boolean ofAnother = givenBy != null && !givenBy.equals(remaining);
         String when = alert.hasNonNull("acknowledged_by")
-                ? " if the problem comes back"
+                ? (ofAnother ? " when that of " + remaining + " ends too" : " if the problem comes back")
                 : AlertTable.isSuppressed(alert) && !flapsAsCritical(alert) ? " when it is no longer suppressed" : "";
         reply.changedAlert(alert, "acknowledgement withdrawn", "escalation resumes" + when);
         return 0;

@@ -159,11 +159,17 @@ public sealed interface Command {
      * {@link io.tocsin.bus.Failure#CONFLICT} if there is none.
      *
      * @param message what the person says about it; null for nothing
+     * @param givenBy ends only what was acknowledged under exactly this name, for whichever team; null for any name
      */
-    record Withdraw(String alertId, String by, String message) implements Command {
+    record Withdraw(String alertId, String by, String message, String givenBy) implements Command {
+        /** Whoever gave it. */
+        public Withdraw(String alertId, String by, String message) {
+            this(alertId, by, message, null);
+        }
+
         @Override
         public JsonObject json() {
-            return encode("withdraw_ack", "alert_id", alertId, "requested_by", by, "message", message);
+            return encode("withdraw_ack", "alert_id", alertId, "requested_by", by, "message", message, "given_by", givenBy);
         }
     }
 
@@ -491,8 +497,9 @@ public sealed interface Command {
 
     /** What the owner of a cluster needs to carry out this command; null if every release does, or if it reports on Tocsin itself. */
     default Feature needs() {
-        if (this instanceof Limited) {
-            return Feature.ACCOUNT_MATCHERS;
+        if (this instanceof Limited limited) {
+            Feature own = limited.command().needs();
+            return own != null && own.schema() > Feature.ACCOUNT_MATCHERS.schema() ? own : Feature.ACCOUNT_MATCHERS;
         }
         if (this instanceof NextPerson next) {
             return next.to() == null ? Feature.ESCALATE_NOW : Feature.ESCALATE_TO;
@@ -500,8 +507,8 @@ public sealed interface Command {
         if (this instanceof AcknowledgeForTeam) {
             return Feature.TEAM_ANSWERS;
         }
-        if (this instanceof Withdraw) {
-            return Feature.HAND_BACK;
+        if (this instanceof Withdraw withdraw) {
+            return withdraw.givenBy() == null ? Feature.HAND_BACK : Feature.NAMED_WITHDRAWAL;
         }
         if (this instanceof Unacknowledge) {
             return Feature.UNACKNOWLEDGE;

@@ -204,11 +204,15 @@ public final class Acknowledgements {
      * Withdraws the acknowledgement of an alert, and those of the person's teams. If only teams have acknowledged, somebody who
      * responds for everybody withdraws all of theirs.
      *
+     * @param givenBy as in {@link #withdrawnBy}
      * @return why it is refused; null if it is done
      */
-    String withdraw(Life life, Signal.Withdraw signal, AnswerSource source, Instant now) {
+    String withdraw(Life life, Signal.Withdraw signal, String givenBy, AnswerSource source, Instant now) {
         Alert alert = life.alert();
-        Set<Ack> acks = withdrawnBy(life, signal.by(), source);
+        Set<Ack> acks = withdrawnBy(life, signal.by(), givenBy, source);
+        if (acks.isEmpty() && givenBy != null) {
+            return "alert " + alert.id() + " is not acknowledged by " + CommandTexts.name(givenBy);
+        }
         if (acks.isEmpty()) {
             TeamAcks others = alert.teamAcks();
             return "alert " + alert.id() + " is not acknowledged"
@@ -225,8 +229,17 @@ public final class Acknowledgements {
         return null;
     }
 
-    /** The acknowledgements that end if a person withdraws. */
-    Set<Ack> withdrawnBy(Life life, String by, AnswerSource source) {
+    /**
+     * The acknowledgements that end if a person withdraws.
+     *
+     * @param givenBy selects them by the name of their author, and not by the person's teams; may be null
+     */
+    Set<Ack> withdrawnBy(Life life, String by, String givenBy, AnswerSource source) {
+        if (givenBy != null) {
+            Set<Ack> acks = standing(life.alert(), life.tracking().affected());
+            acks.removeIf(ack -> !ack.by().equals(givenBy));
+            return acks;
+        }
         List<AffectedTeam> teams = teamsOf(life, by, source, null);
         return standing(
                 life.alert(),

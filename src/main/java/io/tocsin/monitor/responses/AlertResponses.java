@@ -151,7 +151,7 @@ public final class AlertResponses {
             Signal.Withdraw signal =
                     new Signal.Withdraw(CommandTexts.name(withdraw.by()), CommandTexts.message(withdraw.message()));
             AnswerSource source = source(withdraw.by(), null, limits, now);
-            return unlessRefused(life, acknowledgements.withdraw(life, signal, source, now), now);
+            return unlessRefused(life, acknowledgements.withdraw(life, signal, withdraw.givenBy(), source, now), now);
         } else if (command instanceof Command.HandsOff off
                 && life.tracking().recovery().handsOff() == null) {
             recoveries.handsOff(id, CommandTexts.name(off.by()), CommandTexts.message(off.reason()), now);

@@ -85,8 +85,8 @@ public record ScopeCheck(
         if (teams.isEmpty() && !scope.allows(alert)) {
             throw scope.refusal(alert);
         }
-        if (command instanceof Command.Withdraw) {
-            requireHolders(life, acknowledgements.withdrawnBy(life, by, source), scope);
+        if (command instanceof Command.Withdraw withdraw) {
+            requireHolders(life, acknowledgements.withdrawnBy(life, by, withdraw.givenBy(), source), scope);
         } else if (command instanceof Command.NextPerson
                 || command instanceof Command.Acknowledge ack && ack.setsDuration()) {
             requireHolders(life, Acknowledgements.standing(alert, teams), scope);
