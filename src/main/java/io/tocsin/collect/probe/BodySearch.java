@@ -28,7 +28,7 @@ final class BodySearch {
     private final Pattern wanted;
 
     BodySearch(String expression) {
-        this.wanted = Pattern.compile(withoutLeadingWildcard(expression));
+        this.wanted = Pattern.compile(withoutLeadingWildcard(expression), Pattern.UNICODE_CASE);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.tocsin.collect.probe;
 
+import java.util.List;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -33,6 +34,17 @@ final class PageCharset {
             "Shift_JIS", "windows-31j",
             "EUC-KR", "x-windows-949",
             "UTF-16", "UTF-16LE");
+
+    /** Names that browsers know and Java does not, by Java's name for the charset. */
+    private static final Map<String, List<String>> OTHER_NAMES = Map.of(
+            "ISO-8859-8", List.of("iso-8859-8-i", "iso-8859-8-e", "csiso88598i", "csiso88598e", "logical", "visual"),
+            "ISO-8859-6", List.of("iso-8859-6-i", "iso-8859-6-e", "csiso88596i", "csiso88596e"),
+            "windows-1250", List.of("x-cp1250"),
+            "windows-1251", List.of("x-cp1251"),
+            "x-MacRoman", List.of("macintosh", "mac", "x-mac-roman", "csmacintosh"),
+            "x-MacCyrillic", List.of("x-mac-cyrillic"),
+            "x-windows-874", List.of("dos-874"),
+            "GBK", List.of("x-gbk", "chinese", "csgb2312"));
 
     private static final Pattern NAMED =
             Pattern.compile("(?:charset|encoding)\\s{0,20}+=[\\s\"']{0,20}+([\\w.:-]{1,40}+)");
@@ -110,10 +122,17 @@ final class PageCharset {
         return name.find() ? name.group(1) : null;
     }
 
+    private static String javaName(String name) {
+        return OTHER_NAMES.keySet().stream()
+                .filter(charset -> OTHER_NAMES.get(charset).contains(name))
+                .findFirst()
+                .orElse(name);
+    }
+
     /** Null if there is no such charset. */
     private static Charset known(String name) {
         try {
-            Charset named = name == null ? null : Charset.forName(name);
+            Charset named = name == null ? null : Charset.forName(javaName(name));
             return named == null ? null : Charset.forName(MEANT.getOrDefault(named.name(), named.name()));
         } catch (IllegalArgumentException unknown) {
             return null;

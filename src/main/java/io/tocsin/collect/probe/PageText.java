@@ -38,6 +38,25 @@ record PageText(String text, boolean cut, String remark) {
 
     private record Bytes(byte[] bytes, boolean cut) {}
 
+    /** Does without the checksum after the last block, as browsers do. A page that lacks a block still ends early. */
+    private static final class LenientGzip extends GZIPInputStream {
+        LenientGzip(InputStream packed, int bufferBytes) throws IOException {
+            super(packed, bufferBytes);
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            try {
+                return super.read(into, offset, length);
+            } catch (EOFException early) {
+                if (inf.finished()) {
+                    return -1;
+                }
+                throw early;
+            }
+        }
+    }
+
     /**
      * Reads at most {@link ResponseBody#MOST_BYTES} of the unpacked page. Can take a while, so it must not run on an event loop.
      *
@@ -72,7 +91,7 @@ record PageText(String text, boolean cut, String remark) {
         byte[] part = new byte[8192];
         try (InputStream in = encoding.equals("deflate")
                 ? new InflaterInputStream(source, inflater, part.length)
-                : new GZIPInputStream(source, part.length)) {
+                : new LenientGzip(source, part.length)) {
             for (int read = in.read(part); read >= 0; read = in.read(part)) {
                 int room = ResponseBody.MOST_BYTES - plain.size();
                 plain.write(part, 0, Math.min(read, room));
