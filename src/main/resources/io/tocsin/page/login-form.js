@@ -59,7 +59,7 @@ export function restoreView() {
 }
 
 function passwordFields() {
-  return html`<label class="field">User name<input name="user" autocomplete="username" required autofocus></label>
+  return html`<label class="field">User name<input name="user" autocomplete="username" autocapitalize="none" autocorrect="off" spellcheck="false" required autofocus></label>
     <label class="field">Password<input name="password" type="password" autocomplete="current-password" required></label>
     <p class="error" role="alert">${capitalize(error)}</p>
     <button class="button primary" type="submit">Log in</button>`;
