@@ -1,5 +1,6 @@
 package io.tocsin.collect;
 
+import java.util.function.BooleanSupplier;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.vertx.core.Future;
@@ -19,6 +20,8 @@ public final class PollLoop {
     private final Duration every;
     private final Duration limit;
     private Runnable stopTimer = () -> {};
+    private BooleanSupplier queued = () -> false;
+    private Runnable whileQueued = () -> {};
     private long tickedAt;
 
     /** How long the present sample has run. A stall of this process counts as one interval at most. */
@@ -47,6 +50,16 @@ public final class PollLoop {
      */
     public void catchUp() {
         catchesUp = true;
+    }
+
+    /**
+     * Leaves the time in which a sample is queued within Tocsin out of its time limit.
+     *
+     * @param instead runs for each interval that is skipped meanwhile
+     */
+    public void whileQueued(BooleanSupplier isQueued, Runnable instead) {
+        queued = isQueued;
+        whileQueued = instead;
     }
 
     /** Starts: the first sample after {@code first}, then one each interval. */
@@ -104,7 +117,11 @@ public final class PollLoop {
                 .counter("tocsin_collect_skipped_total", "source", reporter.source())
                 .increment();
         long now = collector.clock().nanos();
-        age = age.plusNanos(Math.min(now - tickedAt, every.toNanos()));
+        if (queued.getAsBoolean()) {
+            whileQueued.run();
+        } else {
+            age = age.plusNanos(Math.min(now - tickedAt, every.toNanos()));
+        }
         tickedAt = now;
         if (age.compareTo(limit) > 0) {
             reporter.failed(

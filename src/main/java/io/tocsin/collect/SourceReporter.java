@@ -91,7 +91,7 @@ public final class SourceReporter {
     }
 
     /**
-     * Sends the messages that end some series, also behind a sample that is still being evaluated. True once they are evaluated;
+     * Sends the messages that end or prolong some series, also behind a sample that is still being evaluated. True once they are evaluated;
      * never fails.
      */
     public Future<Boolean> sendLast(List<Telemetry> messages) {

@@ -94,8 +94,17 @@ public final class ComponentHealthState {
         if (status != HealthStatus.DEGRADED) {
             waiting.remove(probe.name());
         }
+        return current(probe, now);
+    }
+
+    /** The health of a probe's component by the latest results; null while that is unknown, or the probe has none. */
+    synchronized ComponentHealth current(ProbeSettings probe, Instant now) {
+        Map<String, Check> checks = components.getOrDefault(key(probe), Map.of());
+        if (!checks.containsKey(probe.name())) {
+            return null;
+        }
         ComponentHealth health = health(probe, checks, now);
-        return waiting.isEmpty() || health.status() == HealthStatus.UNHEALTHY ? health : null;
+        return undecided.getOrDefault(key(probe), Set.of()).isEmpty() || health.status() == HealthStatus.UNHEALTHY ? health : null;
     }
 
     /** Removes a probe that cannot run; its last result no longer counts. */
@@ -149,7 +158,7 @@ public final class ComponentHealthState {
         Map<String, Object> page =
                 new TreeMap<>(Map.of("url", found.get("url"), "failure", isError ? "status" : otherwise));
         // otherwise the status may be that of another address
-        if (isError && !found.containsKey("redirected_to") && !found.containsKey("proxy")) {
+        if (isError && !found.containsKey(HttpProbe.REDIRECTED_TO) && !found.containsKey("proxy")) {
             page.put("status", status);
         }
         return page;

@@ -1,5 +1,7 @@
 package io.tocsin.collect.probe;
 
+import java.util.List;
+import io.tocsin.connect.UrlAuthority;
 import io.tocsin.bus.ProductVersion;
 import io.tocsin.connect.ClientTls;
 import io.tocsin.connect.ClientTlsSettings;
@@ -34,6 +36,9 @@ import javax.net.ssl.SSLSession;
  * makes sure that a body of a stated length begins to arrive.
  */
 final class HttpProbe implements Probe {
+    /** The detail with the last address of a check that has followed a redirect. */
+    static final String REDIRECTED_TO = "redirected_to";
+
     private static final String CONTENT_TYPE = "Content-Type";
     private static final String USER_AGENT = "User-Agent";
 
@@ -115,6 +120,11 @@ final class HttpProbe implements Probe {
         return reader == null ? request() : reader.withMemory(this::request);
     }
 
+    @Override
+    public boolean isQueued() {
+        return reader != null && reader.isQueued();
+    }
+
     private Future<ProbeResult> request() {
         return plain == null
                 ? tls.current().compose(trust -> getWithNewClient(firstHop(), trust, timeout))
@@ -147,7 +157,7 @@ final class HttpProbe implements Probe {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("url", shown);
         if (hop.redirects() > 0) {
-            details.put("redirected_to", destination(hop));
+            details.put(REDIRECTED_TO, destination(hop));
         }
         if (target.proxy() != null) {
             details.put("proxy", target.proxy());
@@ -173,6 +183,7 @@ final class HttpProbe implements Probe {
                                 over.complete();
                                 return follow(hop, response, details);
                             }
+                            noteUnexpectedHost(hop, details);
                             return evaluate(hop, details, response, inTime);
                         },
                         cause -> Future.succeededFuture(
@@ -206,6 +217,16 @@ final class HttpProbe implements Probe {
             sent.merge("Cookie", cookies, (configured, set) -> configured + "; " + set);
         }
         return sent;
+    }
+
+    /** The check still passes there, and the rules decide what that is worth. */
+    private void noteUnexpectedHost(Hop last, Map<String, Object> details) {
+        String host = Redirects.normalHost(UrlAuthority.of(last.url()).host());
+        List<String> expected = settings.checks().landsOn();
+        if (!expected.isEmpty() && expected.stream().map(Redirects::normalHost).noneMatch(host::equals)) {
+            details.put("unexpected_host", filter.quote(UrlAuthority.of(last.url()).host(), 200));
+            details.put("expected_host", String.join(" or ", expected));
+        }
     }
 
     private boolean isFollowed(HttpClientResponse response) {

@@ -1,5 +1,7 @@
 package io.tocsin.collect.probe;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.connect.Connector;
 import io.tocsin.model.Secret;
@@ -34,14 +36,35 @@ public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
                 "json",
                 "json_metrics",
                 "follow_redirects",
+                "lands_on",
                 "headers",
                 "tls");
     }
 
-    /** Checks a page once, as its probe would. The result is the error, or empty if it passes. Call it on a context of Vert.x. */
-    public static Future<Optional<String>> tryOnce(ProbeSettings.Http page, Duration timeout, Connector connector) {
+    /**
+     * The result of a single check.
+     *
+     * @param error null if it has passed
+     * @param redirectedTo the last address, without secrets; null if no redirect was followed
+     */
+    public record Trial(String error, String redirectedTo) {
+        private static final Pattern HOST = Pattern.compile("\\w+://([\\w.-]{1,253}|\\[[\\p{XDigit}:.]+])(:\\d*)?(/.*)?");
+
+        /** The host of {@code redirectedTo}; empty if there is none, or if a part of it is hidden as a secret. */
+        public Optional<String> host() {
+            return Optional.ofNullable(redirectedTo)
+                    .map(HOST::matcher)
+                    .filter(Matcher::matches)
+                    .map(found -> Redirects.normalHost(found.group(1)));
+        }
+    }
+
+    /** Checks a page once, as its probe would. Call it on a context of Vert.x. */
+    public static Future<Trial> tryOnce(ProbeSettings.Http page, Duration timeout, Connector connector) {
         Probe probe = new HttpProbe(connector.vertx(), connector, page, timeout);
-        return probe.check().map(result -> Optional.ofNullable(result.error())).andThen(any -> probe.close());
+        return probe.check()
+                .map(result -> new Trial(result.error(), (String) result.details().get(HttpProbe.REDIRECTED_TO)))
+                .andThen(any -> probe.close());
     }
 
     @Override
@@ -94,6 +117,11 @@ public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
     }
 
     private static PageChecks checks(ConfigSection entry) {
+        for (String key : List.of("body", "body_not")) {
+            if (entry.node(key) != null && !entry.has(key)) {
+                entry.warning(key, "has no value, so it checks nothing; write the text in quotes, as # begins a comment");
+            }
+        }
         if (entry.node("json") instanceof YamlNode.Mapping written) {
             written.entries().keySet().stream()
                     .filter(pointer -> !entry.section("json").has(pointer))
@@ -107,7 +135,7 @@ public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
                         .problem(name, "is not a JSON pointer; write a / before each key, as in /queue/depth");
             }
         });
-        return new PageChecks(entry.text("body_not"), entry.value("json"), metrics);
+        return new PageChecks(entry.text("body_not"), entry.value("json"), metrics, entry.list("lands_on"));
     }
 
     @Override

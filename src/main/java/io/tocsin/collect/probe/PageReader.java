@@ -51,6 +51,7 @@ final class PageReader {
     private final WorkerExecutor threads;
     private PageMemory.Lease lease;
     private boolean closed;
+    private boolean queued;
 
     /** How many bytes the last verdict needed. */
     private int usualBytes = ResponseBody.BEGINNING_BYTES;
@@ -65,7 +66,7 @@ final class PageReader {
         this.vertx = vertx;
         this.memory = memory;
         this.judge = new PageJudge(settings);
-        this.beginningMayDo = settings.checks().equals(PageChecks.NONE);
+        this.beginningMayDo = !settings.checks().needWholePage();
         // the time limit only avoids warnings about blocked threads, as a search has a limit of steps
         this.threads = vertx.createSharedWorkerExecutor("tocsin-probe-search", THREADS, 10, TimeUnit.MINUTES);
     }
@@ -76,7 +77,7 @@ final class PageReader {
             return attempt(check, memory.lease(), 0);
         }
         // this reservation only paces the checks; the page takes shared memory, as the site may hang by now
-        return memory.reserve(vertx, ResponseBody.roomFor(usualBytes)).compose(turn -> {
+        return reserve(ResponseBody.roomFor(usualBytes)).compose(turn -> {
             Future<ProbeResult> result = attempt(check, memory.lease(), 0);
             SteppedTimeout.limit(vertx, LONGEST_TURN, result).onComplete(any -> turn.release());
             return result;
@@ -94,8 +95,18 @@ final class PageReader {
                 return Future.failedFuture(cause);
             }
             int bytes = Math.min(ResponseBody.MOST_BYTES, Math.max(needed.bytes, 2 * reserved));
-            return memory.reserve(vertx, bytes).compose(granted -> attempt(check, granted, bytes));
+            return reserve(bytes).compose(granted -> attempt(check, granted, bytes));
         });
+    }
+
+    private Future<PageMemory.Lease> reserve(int bytes) {
+        queued = true;
+        return memory.reserve(vertx, bytes).andThen(any -> queued = false);
+    }
+
+    /** Whether the running check waits for memory. */
+    boolean isQueued() {
+        return queued;
     }
 
     /** Begins to receive the page of the running check. */

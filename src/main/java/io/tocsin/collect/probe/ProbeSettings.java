@@ -146,7 +146,7 @@ public record ProbeSettings(
 
         /** Whether any check needs the text of the page. */
         boolean checksText() {
-            return body != null || !checks.equals(PageChecks.NONE);
+            return body != null || checks.needWholePage();
         }
 
         /** Every text that neither an error nor a log may contain. */

@@ -125,6 +125,7 @@ public final class ProbeVerticle extends VerticleBase {
     public Future<?> start() {
         reporter = new SourceReporter(vertx, "probe:" + settings.name(), collector, ttl);
         pollLoop = new PollLoop(reporter, collector, settings.every(), ttl);
+        pollLoop.whileQueued(() -> probe.isQueued(), this::repeatHealth);
         if (settings.timeout().equals(settings.every())) {
             pollLoop.catchUp();
         }
@@ -230,6 +231,17 @@ public final class ProbeVerticle extends VerticleBase {
                         components.forget(settings);
                     }
                 });
+    }
+
+    /**
+     * Keeps the node from counting as silent while Tocsin does not ask it. The check itself is not repeated, so no run counts twice,
+     * and a wait of minutes still shows as a silent check.
+     */
+    private void repeatHealth() {
+        ComponentHealth health = components.current(settings, collector.now());
+        if (health != null) {
+            reporter.sendLast(List.of(health));
+        }
     }
 
     private List<Telemetry> remembered(List<Telemetry> found, Duration ran) {

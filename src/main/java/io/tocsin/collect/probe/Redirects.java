@@ -1,5 +1,6 @@
 package io.tocsin.collect.probe;
 
+import java.util.Locale;
 import io.tocsin.connect.BasicLogin;
 import io.tocsin.connect.UrlAuthority;
 import io.tocsin.model.Limit;
@@ -47,6 +48,11 @@ final class Redirects {
         boolean samePort = usesTls(from) == usesTls(to) && port(from) == port(to);
         boolean upgraded = !usesTls(from) && port(from) == 80 && usesTls(to) && port(to) == 443;
         return UrlAuthority.of(from).host().equalsIgnoreCase(UrlAuthority.of(to).host()) && (samePort || upgraded);
+    }
+
+    /** A host as it is compared: in lower case, without the brackets of IPv6 and without a final dot. */
+    static String normalHost(String host) {
+        return host.replaceAll("^\\[|[\\].]$", "").toLowerCase(Locale.ROOT);
     }
 
     private static boolean usesTls(URI url) {

@@ -61,6 +61,7 @@ final class CheckResults {
             Map<String, Object> details = check.details();
             return entry(check, check.checkName(), check.result().wire(), check.error())
                     .put("target", target(details))
+                    .put("redirected_to", text(details.get("redirected_to")))
                     .put("component", text(details.get(HealthCheck.COMPONENT)))
                     .put("duration_ms", check.durationMs())
                     .put("certificate_expires_at", time(details.get("certificate_expires")));
@@ -72,6 +73,7 @@ final class CheckResults {
             String name = own.component().substring(PROBE_COLLECTOR.length());
             return entry(own, name, "not_running", own.details().get("error"))
                     .putNull("target")
+                    .putNull("redirected_to")
                     .putNull("component")
                     .putNull("duration_ms")
                     .putNull("certificate_expires_at");

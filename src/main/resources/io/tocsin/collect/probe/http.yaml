@@ -20,3 +20,7 @@ keys:
      invalid: "is not the name of a metric; allowed: up to 100 letters, digits and _, as in {orders_waiting: /queue/depth}"}
   follow_redirects:
     {type: flag, example: true, otherwise: "false, or true with defaults: 3 or higher", about: "with http: unless status is a 3xx"}
+  lands_on:
+    {list: or_one, example: www.example.org, otherwise: any host, pattern: '[\w.-]{1,253}|[\p{XDigit}.]*:[\p{XDigit}.]*:[\p{XDigit}:.]*(%[\w.-]+)?',
+     about: "with http: the host on which the page is expected after its redirects, or a list; another one raises a warning",
+     invalid: "is not a host; write it without scheme, port and path, as in www.example.org, and in its xn-- form beyond ASCII"}

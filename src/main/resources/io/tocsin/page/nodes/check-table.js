@@ -21,7 +21,7 @@ const HEALTH = ['unhealthy', 'degraded', 'unknown', 'pending', 'healthy'];
 const JOB_HEALTH = { missed: 'unhealthy', failed: 'unhealthy', slow: 'degraded', due: 'pending', running: 'pending', ok: 'healthy' };
 const QUERY_HEALTH = { failed: 'unhealthy', server_failed: 'unhealthy', not_running: 'degraded', never_matched: 'degraded', empty: 'healthy', ok: 'healthy' };
 const PROBE_STATES = { pass: 'up', fail: 'down' };
-const PASSING_STATES = { __proto__: null, component_unhealthy: 'often_fails', page_slow: 'slow' };
+const PASSING_STATES = { __proto__: null, component_unhealthy: 'often_fails', page_slow: 'slow', page_moved: 'moved' };
 /** The errors after which the duration of a check is no response time. */
 const NO_RESPONSE = /connection (was )?refused|no connection|no response|no route to|unreachable|not resolve/i;
 
@@ -65,10 +65,10 @@ export function loadChecks(only, maxAge = REFRESH_MS) {
 }
 
 function ofProbe({ name, cluster, node, labels, component, target, result, fresh, error, duration_ms: ms, checked_at: at, certificate_expires_at: expires,
-  silenced_until: silencedUntil }) {
+  silenced_until: silencedUntil, redirected_to: landsAt }) {
   const health = result !== 'pass' ? 'unhealthy' : fresh ? 'healthy' : 'degraded';
   return {
-    kind: 'probe', name, cluster, node, labels, component, target, health, ms, at, expires, silencedUntil, problem: error,
+    kind: 'probe', name, cluster, node, labels, component, target, landsAt, health, ms, at, expires, silencedUntil, problem: error,
     state: fresh || result !== 'pass' ? PROBE_STATES[result] ?? result : 'silent',
   };
 }
@@ -139,7 +139,7 @@ function isReported({ kind, target, ms, state }) {
 function row(check, withNodes, history) {
   const { name, cluster, node, target, due, problem, output, ms, at } = check;
   const cell = (label, value) => html`<td class="right nowrap ${value ? '' : 'muted'}" data-label=${label}>${value || '–'}</td>`;
-  return html`<tr><td class="title"><b>${withNodes && node && (check.kind === 'scrape' || isReported(check)) ? `${node}: ` : ''}${name}</b> <span class="small">${target}${due ? `, due ${formatTime(due, serverNow())}` : ''}</span>
+  return html`<tr><td class="title"><b>${withNodes && node && (check.kind === 'scrape' || isReported(check)) ? `${node}: ` : ''}${name}</b> <span class="small">${target}${check.landsAt ? `, lands at ${check.landsAt}` : ''}${due ? `, due ${formatTime(due, serverNow())}` : ''}</span>
       ${history ? historyLine(history) : nothing}
       ${problem ? html`<div class="small">${inLocalTime(problem)}</div>` : nothing}
       ${coverage(check, !withNodes)}${unwatchedPrograms(check)}

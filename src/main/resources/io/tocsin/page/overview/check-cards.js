@@ -71,7 +71,7 @@ function leftOut(items, shown, kind) {
  * @param {History | undefined} history
  */
 function siteCard(site, history) {
-  const [{ target, ms }] = site.checks;
+  const [{ target, ms, landsAt }] = site.checks;
   const { cluster, node, name } = site;
   const text = stateLine(site);
   return html`<li class="tile ${itemClasses(site)}">
@@ -79,6 +79,7 @@ function siteCard(site, history) {
       ${stateIcon(site)}<b><bdi>${name}</bdi></b>${history ? html`<span class="share">${passShare(history.day)}<span class="small"> in ${knownTime(history)}</span></span>` : nothing}</a>
     <div class="site-strip">${history ? recentStrip(history) : nothing}</div>
     <span class="tile-facts">${address(target ?? '')}${history ? html`<span>${recentPeriod(history)}</span>` : nothing}</span>
+    ${landsAt ? html`<span class="tile-facts"><bdi class="tile-text" title=${landsAt}>lands at ${landsAt.replace(/^https:\/\/|\/$/g, '')}</bdi></span>` : nothing}
     <span class="tile-facts"><bdi class="tile-text" title=${text}>${text}</bdi>${ms == null || hasProblem(site) ? nothing : html`<span>${took(ms)}</span>`}</span></li>`;
 }
 

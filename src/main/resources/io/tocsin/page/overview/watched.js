@@ -20,7 +20,7 @@ import { serverNow } from '../server-clock.js';
  * @typedef {{cause: Alert, consequences: Alert[], matching?: number}} Problem
  * @typedef {{kind: string, name: string, cluster: string, node: string, health: string, state: string, labels?: Labels, target?: ?string,
  *   problem?: ?string, programs?: ?string[], expires?: ?string, ms?: ?number, at?: ?string, due?: ?string, component?: ?string,
- *   silencedUntil?: ?string}} Check
+ *   silencedUntil?: ?string, landsAt?: ?string}} Check
  * @typedef {{disk_percent?: ?number, disk?: ?string, cpu_percent?: ?number, memory_percent?: ?number,
  *   filling?: {disk: ?string, full_at: string}}} Usage
  * @typedef {{cluster: string, node: string, labels?: Labels, usage?: Usage, stale_usage?: boolean, silenced_until?: string,

@@ -441,6 +441,66 @@ class PageProbeTest {
     }
 
     @Test
+    void caseIsIgnoredBeyondAsciiOnlyIfAskedFor() throws Exception {
+        page("STÖRUNG");
+
+        assertThat(error("body_not: '(?i)störung'")).startsWith("contains the forbidden text");
+        assertThat(error("body: '(?i)störung', body_not: STöRUNG")).isNull();
+    }
+
+    @Test
+    void pageThatOnlyBrowsersCanReadIsRead() throws Exception {
+        page("שלום".getBytes("ISO-8859-8"), "Content-Type", "text/html; charset=ISO-8859-8-I");
+        assertThat(error("body: שלום")).isNull();
+
+        Buffer packed = Buffer.buffer(gzip(SHOP.getBytes(UTF_8), 1));
+        for (int missing : List.of(3, 8)) {
+            page(packed.getBytes(0, packed.length() - missing), "Content-Encoding", "gzip");
+            assertThat(error("body: Add to cart, body_not: Fatal")).isNull();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"body", "body_not"})
+    void textThatYamlTakesForACommentWarns(String key) throws Exception {
+        probe("/", key + ": #1045 Access denied\n      ");
+
+        assertThat(ConfigLoader.load(folder.resolve("tocsin.yaml"), Map.of(), Map.of(), Overrides.NONE).warnings())
+                .anyMatch(one -> one.toString().contains(key + ": has no value, so it checks nothing"));
+    }
+
+    @Test
+    void pageOnAnotherHostPassesAndSaysSo() throws Exception {
+        page("We are down");
+
+        ProbeResult elsewhere = check("lands_on: [shop, '::1']");
+        assertThat(elsewhere.error()).isNull();
+        assertThat(elsewhere.details()).containsEntry("unexpected_host", "127.0.0.1").containsEntry("expected_host", "shop or ::1");
+        assertThat(check("lands_on: 127.0.0.1").details()).doesNotContainKey("unexpected_host");
+        assertThat(check("status: 200").details()).doesNotContainKey("unexpected_host");
+        for (String wrong : List.of("https://shop/", "shop:443")) {
+            assertThatThrownBy(() -> probe("/", "lands_on: '" + wrong + "'")).hasMessageContaining("is not a host");
+        }
+    }
+
+    @Test
+    void probeIsQueuedWhileItWaitsForMemory() throws Exception {
+        page(SHOP);
+        PageMemory memory = new PageMemory(0);
+        PageMemory.Lease all = memory.reserve(vertx, 4 * LIMIT).await();
+        memory.reserve(vertx, 1);
+        ProbeSettings settings = probe("/", "body: socks");
+        Probe probe = new HttpProbe(vertx, new Connector(vertx), (ProbeSettings.Http) settings.target(), settings.timeout(), memory);
+
+        Future<ProbeResult> result = probe.check();
+        assertThat(probe.isQueued()).isTrue();
+        all.release();
+        assertThat(result.await().error()).isNull();
+        assertThat(probe.isQueued()).isFalse();
+        probe.close();
+    }
+
+    @Test
     void streamWithItsTextPassesWithoutRoom() throws Exception {
         pages.put("/", request -> request.response().setChunked(true).write("data: 1\n".repeat(10_000)));
 

@@ -180,6 +180,27 @@ class ProbeVerticleTest {
     }
 
     @Test
+    void queuedProbeKeepsItsNodeHeardAndIsNotStuck() {
+        AtomicReference<Future<ProbeResult>> next = new AtomicReference<>(Future.succeededFuture(PASS));
+        deploy(probe("large", "store"), new Probe() {
+            @Override
+            public Future<ProbeResult> check() {
+                return next.getAndSet(Future.future(never -> {}));
+            }
+
+            @Override
+            public boolean isQueued() {
+                return true;
+            }
+        });
+
+        // its time limit is 28 intervals
+        await().until(() -> statuses("store").size() > 35);
+        assertThat(clusterRouter.all(HealthCheck.class)).hasSize(1);
+        assertThat(statuses("collector:probe:large")).containsOnly(HealthStatus.HEALTHY);
+    }
+
+    @Test
     void firstCheckWaitsForTheEndOfTheStart() {
         ProbeSettings settings = probe("waiting", "store");
         Promise<Void> started = Promise.promise();
@@ -200,13 +221,17 @@ class ProbeVerticleTest {
     }
 
     private void deploy(ProbeSettings settings, AtomicReference<Future<ProbeResult>> answer) {
+        deploy(settings, answer::get);
+    }
+
+    private void deploy(ProbeSettings settings, Probe probe) {
         vertx.deployVerticle(new ProbeVerticle(
                 settings,
                 ProbeKind.of(settings, Kinds.PROBES),
                 components,
                 new Stagger(clusterRouter.collector.clock()),
                 clusterRouter.collector,
-                v -> answer::get));
+                v -> probe));
     }
 
     private static ProbeSettings probe(String name, String component) {

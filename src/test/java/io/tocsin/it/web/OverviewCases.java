@@ -86,6 +86,19 @@ class OverviewCases {
     }
 
     @Test
+    void tileSaysWhereASiteLands() {
+        start(NO_HOST);
+        JsonObject details = JsonObject.of("url", "https://shop.test/", "redirected_to", "https://login.test/<b>" + "x".repeat(150));
+        send(List.of(JsonObject.of("type", "health_check", "node", "shop", "check_name", "page", "result", "pass")
+                .put("ttl", "1h")
+                .put("details", details)));
+        try (Browser.Tab tab = Browser.open(tocsin.url())) {
+            assertThat(tab.page().locator(".site-cards")).containsText("lands at login.test/<b>x");
+            FleetBrowser.inspect(tab, "overview-of-a-redirect");
+        }
+    }
+
+    @Test
     void tocsinThatWatchesNothingAndWakesNobodySaysSo() {
         start(NO_HOST);
         try (Browser.Tab tab = Browser.open(tocsin.url())) {

@@ -1,5 +1,6 @@
 package io.tocsin.cli.sources.add;
 
+import java.util.stream.Stream;
 import io.tocsin.model.Wire;
 import java.util.List;
 
@@ -22,6 +23,10 @@ public record Outcome(String name, Result result, String text, Integer alerts, L
         UNCHANGED,
         /** What the user wants was not done, or only in part. */
         FAILED
+    }
+
+    Outcome withNotes(List<String> more) {
+        return new Outcome(name, result, text, alerts, Stream.concat(notes.stream(), more.stream()).toList());
     }
 
     static Outcome failed(Address address, String why, List<String> notes) {

@@ -52,11 +52,25 @@ final class PageAddition {
      *
      * @param resolves whether its name has an address
      * @param problem why a probe would fail now; null if it would not
-     * @param aboutTexts a note if the page fails the texts of the options, or they could not be tried; else null
+     * @param notes where it redirects to, and why it fails there or fails the texts of the options
+     * @param landsOn the host on which it has passed; null if it fails, as it may then be at a stand-in
      */
-    record Visit(boolean resolves, String problem, String aboutTexts) {
+    record Visit(boolean resolves, String problem, List<String> notes, String landsOn) {
         Visit(boolean resolves, String problem) {
-            this(resolves, problem, null);
+            this(resolves, problem, List.of(), null);
+        }
+
+        static Visit of(Address.Page page, HttpProbeKind.Trial trial) {
+            if (trial.error() != null) {
+                return new Visit(true, null, List.of(FAILS + trial.error()), null);
+            }
+            return trial.redirectedTo() == null
+                    ? passed(page)
+                    : new Visit(true, null, List.of("it redirects, and lands at " + trial.redirectedTo()), trial.host().orElse(null));
+        }
+
+        static Visit passed(Address.Page page) {
+            return new Visit(true, null, List.of(), page.host());
         }
 
         static Visit failed(Throwable cause, Duration timeout) {
@@ -78,7 +92,7 @@ final class PageAddition {
         this.labels = labels;
     }
 
-    /** Requests a page up to its status, and once more for its texts. It follows no redirect, which could lead to a host that the user has not named. */
+    /** Requests a page up to its status, and once more as its probe would if it redirects or has texts to check. */
     Future<Visit> visit(Address.Page page, Connector connector, Duration timeout) {
         Map<String, String> headers = new HashMap<>();
         headers.put("User-Agent", "tocsin/" + ProductVersion.running().version());
@@ -93,18 +107,15 @@ final class PageAddition {
                 .send()
                 .compose(status -> {
                     Visit visit = ofStatus(status);
-                    if (visit.problem() != null || wishes.texts().isEmpty()) {
+                    if (visit.problem() != null) {
                         return Future.succeededFuture(visit);
                     }
-                    if (isRedirect(status) && !isRedirect(wishes.status())) {
-                        return Future.succeededFuture(new Visit(
-                                true,
-                                null,
-                                "it redirects, so its text was not tried; the probe checks the page that it leads to"));
+                    if (!isRedirect(status) && wishes.texts().isEmpty()) {
+                        return Future.succeededFuture(Visit.passed(page));
                     }
-                    return HttpProbeKind.tryOnce(wishes.texts().probe(page.url(), status, tls), timeout, connector)
-                            .map(error -> new Visit(
-                                    true, null, error.map(FAILS::concat).orElse(null)));
+                    int expected = Objects.requireNonNullElse(wishes.status(), 0);
+                    return HttpProbeKind.tryOnce(wishes.texts().probe(page.url(), expected, tls), timeout, connector)
+                            .map(trial -> Visit.of(page, trial));
                 })
                 .otherwise(cause ->
                         cause instanceof UnreadHeadersException ? new Visit(true, null) : Visit.failed(cause, timeout))
@@ -157,7 +168,7 @@ final class PageAddition {
         }
         edit.put(List.of("collect", "probes", probe.name()), lacking);
         List<String> notes = new ArrayList<>(List.of("the probe " + probe.name() + " now has this " + keys));
-        Optional.ofNullable(visit.aboutTexts()).ifPresent(notes::add);
+        notes.addAll(visit.notes());
         return new Outcome(page.shown(), Result.ADDED, known.text(), null, notes);
     }
 
@@ -170,7 +181,8 @@ final class PageAddition {
         Optional<ProbeSettings> probe =
                 former.stream().filter(page::isRequestedBy).findFirst();
         if (probe.isPresent()) {
-            return completed(page, probe.get(), known(page, probe.get(), text), visit);
+            return completed(page, probe.get(), known(page, probe.get(), text), visit)
+                    .withNotes(otherLanding(page, probe.get(), visit));
         }
         if (!visit.resolves()) {
             return Outcome.failed(page, "not added: " + visit.problem(), List.of());
@@ -179,7 +191,7 @@ final class PageAddition {
         if (visit.problem() != null) {
             notes.add(FAILS + visit.problem());
         }
-        Optional.ofNullable(visit.aboutTexts()).ifPresent(notes::add);
+        notes.addAll(visit.notes());
         if (page.url().getRawPath().endsWith("/metrics")) {
             notes.add("this only checks that the page answers; to read its metrics: ./tocsin add "
                     + page.shown().replaceFirst("/.*", ""));
@@ -188,8 +200,17 @@ final class PageAddition {
                 Names.of(page.shown()),
                 one -> added.containsKey(one)
                         || former.stream().anyMatch(other -> other.name().equals(one)));
-        added.put(name, new YamlEdit.Inline(keys(page, name)));
+        added.put(name, new YamlEdit.Inline(keys(page, name, visit)));
         return new Outcome(page.shown(), Result.ADDED, text, null, notes);
+    }
+
+    /** A probe never takes up a new host by itself, as the command may be repeated while the site is down. */
+    private static List<String> otherLanding(Address.Page page, ProbeSettings probe, Visit visit) {
+        List<String> written = ((ProbeSettings.Http) probe.target()).checks().landsOn();
+        List<String> expected = written.isEmpty() ? List.of(page.host()) : written;
+        return visit.landsOn() == null || expected.stream().anyMatch(visit.landsOn()::equalsIgnoreCase)
+                ? List.of()
+                : List.of("it lands on " + visit.landsOn() + "; if that is right, write lands_on: " + visit.landsOn() + " in that probe");
     }
 
     private Outcome known(Address.Page page, ProbeSettings probe, String text) {
@@ -224,7 +245,7 @@ final class PageAddition {
         return true;
     }
 
-    private Map<String, Object> keys(Address.Page page, String name) {
+    private Map<String, Object> keys(Address.Page page, String name, Visit visit) {
         Map<String, Object> keys = new LinkedHashMap<>();
         keys.put("node", page.host());
         keys.put("component", component(page));
@@ -236,6 +257,9 @@ final class PageAddition {
             keys.put("http", page.url().toString());
         }
         keys.putAll(wishedKeys(page));
+        if (visit.landsOn() != null && !isRedirect(wishes.status())) {
+            keys.put("lands_on", visit.landsOn());
+        }
         if (defaults() < LIKE_A_VISITOR) {
             keys.put("follow_redirects", !isRedirect(wishes.status()));
             keys.put("timeout", "10s");

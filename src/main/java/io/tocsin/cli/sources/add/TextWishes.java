@@ -35,10 +35,10 @@ public record TextWishes(String contains, String notContains) {
         return keys;
     }
 
-    /** A probe of these texts that follows no redirect. */
+    /** A probe of these texts that follows redirects, unless it expects one. */
     ProbeSettings.Http probe(URI url, int status, ClientTlsSettings tls) {
         PageChecks checks = new PageChecks(keys().get("body_not"), Map.of(), Map.of());
-        return new ProbeSettings.Http(url, status, keys().get("body"), Map.of(), tls, false, ProbeRequest.GET, checks);
+        return new ProbeSettings.Http(url, status, keys().get("body"), Map.of(), tls, true, ProbeRequest.GET, checks);
     }
 
     /**
