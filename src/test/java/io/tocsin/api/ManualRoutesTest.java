@@ -132,7 +132,7 @@ class ManualRoutesTest {
         assertThat(questions)
                 .filteredOn(line -> !line.startsWith("#"))
                 .map(line -> line.split(" *\\| "))
-                .hasSize(23)
+                .hasSize(26)
                 .allSatisfy(question -> assertThat(values(search(question[0]), "results", "page").stream()
                                 .limit(3))
                         .as(question[0])

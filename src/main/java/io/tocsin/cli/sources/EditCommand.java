@@ -51,6 +51,9 @@ abstract class EditCommand extends Subcommand {
     @Mixin
     private ApiOption server;
 
+    /** Whether all members run with the edit; known after {@code finish}. */
+    boolean active;
+
     /** Reads the configuration; ends the command if it is missing or has errors. */
     final ConfigEdit open() {
         if (!Files.isRegularFile(config.place())) {
@@ -155,6 +158,7 @@ abstract class EditCommand extends Subcommand {
             return 0;
         }
         RunningMember.Reload reload = member.reload(edit.files());
+        active = reload.active();
         reload.lines().forEach(reload.refused() ? reply::warn : reply::note);
         return reload.refused() ? Exit.NEGATIVE : 0;
     }

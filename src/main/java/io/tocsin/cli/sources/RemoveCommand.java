@@ -1,5 +1,8 @@
 package io.tocsin.cli.sources;
 
+import io.tocsin.cli.command.ActorOption;
+import io.tocsin.cli.sources.add.HostRemains;
+import picocli.CommandLine.Mixin;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.sources.add.Address;
 import io.tocsin.cli.sources.add.ConfigEdit;
@@ -41,8 +44,11 @@ public final class RemoveCommand extends EditCommand {
     @Option(
             names = "--person",
             paramLabel = "NAME",
-            description = "Person to take out of the rotas, with the receivers that serve nobody else.")
+            description = "Person to take out of the rotas, with the receivers that serve nobody else. Withdraws their acknowledgements.")
     private String person;
+
+    @Mixin
+    private ActorOption actor;
 
     @Override
     protected int run() throws IOException {
@@ -52,8 +58,9 @@ public final class RemoveCommand extends EditCommand {
         List<Address> addresses = receiver != null && words.isEmpty() ? List.of() : addresses(words);
         ConfigEdit edit = open();
         Removal removal = new Removal(edit);
+        HostRemains remains = new HostRemains(edit, member(edit));
         List<Outcome> outcomes = new ArrayList<>();
-        addresses.forEach(address -> outcomes.add(removal.remove(address)));
+        addresses.forEach(address -> outcomes.add(removal.remove(address, remains)));
         if (receiver != null) {
             outcomes.add(removal.removeReceiver(receiver));
         }
@@ -65,10 +72,12 @@ public final class RemoveCommand extends EditCommand {
             throw Exit.failure("--person needs a command of its own, without hosts, URLs and --receiver");
         }
         ConfigEdit edit = open();
+        String by = actor.name(terminal);
         PersonRemoval removal = new PersonRemoval(edit, person);
         int code = finish(
                 edit, List.of(removal.remove(member(edit), terminal.clock().instant())));
+        boolean handedOn = dryRun || removal.acks().handOn(active, by, reply);
         print(removal.summary(), edit, code);
-        return code;
+        return handedOn ? code : Exit.NEGATIVE;
     }
 }

@@ -103,7 +103,7 @@ class AddHostsTest {
                       targets:
                         - "db-1:POSTGRES"
                   probes:
-                    shop-WEB: {node: shop, component: site, http: "http://shop:WEB"}
+                    shop-WEB: {node: shop, component: site, http: "http://shop:WEB", lands_on: shop}
                 """);
 
         Result again = run("add WEB-1 db-1 " + shop + "/");
@@ -450,6 +450,59 @@ class AddHostsTest {
         assertThat(run(add + "/other --contains T.tal").out()).contains("without \"T.tal\"");
         assertThat(run("add web-1 --contains Total").err()).contains("--contains needs the URL of a page");
         assertThat(run(add + " --not-contains=").err()).contains("--not-contains is empty");
+    }
+
+    @Test
+    void hostOnWhichAPageLandsIsWrittenOnceAndOnlyIfItPasses() throws IOException {
+        AtomicReference<String> location = new AtomicReference<>(shop + "/login?state=s3cret");
+        site.exporter("status", webPort, "We are down");
+        site.serve("old", webPort, exchange -> {
+            exchange.getResponseHeaders().add("Location", location.get());
+            respond(exchange, 302, "text/html", "");
+        });
+        String old = "http://old:" + webPort;
+        assertThat(out(run("add " + old))).contains("it redirects, and lands at http://shop:WEB/login\n");
+        String written = site.config();
+        assertThat(written).contains("lands_on: shop");
+
+        location.set("http://status:" + webPort);
+        assertThat(out(run("add " + old))).contains("if that is right, write lands_on: status");
+        assertThat(site.config()).isEqualTo(written);
+        assertThat(out(run("remove " + old))).contains("if the page has moved: ./tocsin add NEW-URL");
+
+        run("add " + old + "/moved --status 302");
+        assertThat(out(run("add " + old + " --contains socks"))).contains("it fails just now", "redirected to http://status:WEB");
+        assertThat(site.config()).doesNotContain("lands_on");
+    }
+
+    @Test
+    void commandsThatRenameAServerKeepItsLabelsAndPorts() throws IOException {
+        run("add db-1 --label team=db");
+        String before = site.config();
+        site.alias("pg-1", "db-1");
+
+        String advice = run("add pg-1").out().replaceFirst("(?s).*to rename it: ([^\n]*).*", "$1");
+        for (String command : advice.split("; ")) {
+            assertThat(run(command.replace("./tocsin ", "")).code()).as(command).isZero();
+        }
+        assertThat(site.config()).isEqualTo(before.replace("db-1", "pg-1"));
+
+        site.config("collect: {scrape: {node: {targets: [\"db-1:NODE\"], every: 1m}}}\n");
+        assertThat(out(run("add pg-1:" + site.nodePort))).contains("to rename it, replace that name");
+    }
+
+    @Test
+    void removalNamesTheJobsAndNodesThatOnlyTheMemberKnows() {
+        run("add web-1");
+        assertThat(out(run("remove web-1 --dry-run"))).contains("could not be asked for its jobs");
+        site.member.answer("/api/v1/checkins", 200, """
+                {"checkins": [{"name": "logs", "node": "web-1.lan"}, {"name": "dump", "node": "web-10"}, {"name": "mail"}]}""");
+        site.member.answer("/api/v1/nodes", 200, "{\"nodes\": [{\"node\": \"former\", \"cluster\": \"ops\"}]}");
+
+        Result removed = run("remove web-1");
+        assertThat(removed.code()).isOne();
+        assertThat(out(removed)).contains("./tocsin checkin forget logs").doesNotContain("dump", "mail");
+        assertThat(out(run("remove former"))).contains("./tocsin forget former --cluster ops");
     }
 
     @Test

@@ -457,6 +457,43 @@ class AddPersonTest {
                 .doesNotContain("leaves out overrides");
     }
 
+    /** Bob has acknowledged three alerts under three names, and one for his team. */
+    private void bobHasAcknowledged() throws Exception {
+        site.config(NEW + "receivers:\n" + phone("ann", "") + phone("bob", "") + """
+                oncall:
+                  people: {ann: {receivers: ann-phone}, bob: {receivers: bob-phone}}
+                  rotas: {oncall: {people: [ann, bob]}}
+                """);
+        site.member.answer("/api/v1/alerts", 200, """
+                {"alerts": [{"id": "a-1", "acknowledged_by": "Bob@laptop"}, {"id": "b-1", "acknowledged_by": "bob-phone"},
+                  {"id": "c-1", "acknowledged_by": "Robert", "ack_via": "bob-phone"}, {"id": "e-1", "acknowledged_by": "bobby"},
+                  {"id": "d-1", "incident": {"team_acks": [{"acknowledged_by": "ann"}, {"acknowledged_by": "bob"}]}}]}""");
+    }
+
+    @Test
+    void acknowledgementsOfALeaverAreWithdrawnAndARefusedOneGetsItsCommand() throws Exception {
+        bobHasAcknowledged();
+        site.member.answer("/api/v1/members", 200, "{\"members\": [{}]}");
+        List.of("a", "c", "d").forEach(id -> site.member.answer("/api/v1/alerts/" + id + "-1/unack", 200, "{}"));
+        site.member.answer("/api/v1/alerts/b-1/unack", 409, "{\"error\": \"a member is too old\"}");
+
+        assertThat(run("remove --person bob --dry-run", 0)).contains("has acknowledged a-1");
+        assertThat(site.member.requests).noneMatch(one -> one.contains("unack"));
+        assertThat(run("remove --person bob", 1))
+                .contains("Withdrew 3 acknowledgements of bob", "a member is too old", "./tocsin unack b-1")
+                .doesNotContain("unack a-1", "e-1");
+        assertThat(site.member.requests).anyMatch(one -> one.contains("\"given_by\":\"Bob@laptop\""));
+    }
+
+    @Test
+    void nothingIsWithdrawnWhileAnotherMemberStillHasTheLeaver() throws Exception {
+        bobHasAcknowledged();
+        site.member.answer("/api/v1/members", 200, "{\"members\": [{}, {}], \"differences\": [{\"text\": \"m1 lacks bob\"}]}");
+
+        assertThat(run("remove --person bob", 1)).contains("./tocsin unack a-1\n", "./tocsin unack d-1 --given-by bob\n");
+        assertThat(site.member.requests).noneMatch(one -> one.contains("unack"));
+    }
+
     @Test
     void receiverWithAlertsOfItsOwnOutlastsItsPerson() throws IOException {
         String receivers = NEW + "receivers:\n" + phone("ann", ", alerts: critical");

@@ -105,6 +105,10 @@ final class SmallSite implements AutoCloseable {
         return hosts.get(host);
     }
 
+    void alias(String name, String host) throws UnknownHostException {
+        hosts.put(name, address(host));
+    }
+
     void exporter(String host, int port, String page) throws IOException {
         serve(host, port, exchange -> respond(exchange, 200, "text/plain", page));
     }

@@ -1,5 +1,6 @@
 package io.tocsin.cli.admin.backup;
 
+import io.tocsin.cli.output.ShellWord;
 import io.tocsin.config.LoadedConfig;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -14,11 +15,6 @@ public final class DumpCommand {
         return config.settings()
                 .store()
                 .libpqUrl()
-                .map(url -> "pg_dump --format=custom --file=" + quoted(file) + " " + quoted(url));
-    }
-
-    /** A word for the shell. */
-    private static String quoted(String word) {
-        return word.matches("[\\w./:@%=+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+                .map(url -> "pg_dump --format=custom --file=" + ShellWord.of(file) + " " + ShellWord.of(url));
     }
 }

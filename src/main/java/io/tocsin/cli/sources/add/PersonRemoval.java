@@ -32,6 +32,7 @@ public final class PersonRemoval {
     private final ConfigEdit edit;
     private final String person;
     private DutySummary summary;
+    private LeaverAcks acks;
 
     /** For one command. */
     public PersonRemoval(ConfigEdit edit, String person) {
@@ -71,9 +72,8 @@ public final class PersonRemoval {
             ConfiguredRouting after = before.under(edit.checked());
             refuseRemains(before, after, named);
             notes.addAll(successors(before, after));
-            notes.add(
-                    "what " + person
-                            + " has acknowledged stays quiet, so check ./tocsin alerts --state acknowledged, and hand it on with unack");
+            acks = new LeaverAcks(member, person, name -> signs(name, before.configured()));
+            notes.addAll(acks.list());
             if (edit.loaded().settings().http().accounts().required()) {
                 notes.add("an account of that name can still log in, until you run ./tocsin user remove " + person);
             }
@@ -91,6 +91,16 @@ public final class PersonRemoval {
     /** Who is notified from now on; after {@link #remove}. */
     public DutySummary summary() {
         return summary;
+    }
+
+    /** What the person has acknowledged; after {@link #remove}. */
+    public LeaverAcks acks() {
+        return acks;
+    }
+
+    /** Whether a name is the person's, as {@code Bob@laptop} is, or that of a receiver which only the person has. */
+    private boolean signs(String name, Recipients recipients) {
+        return person.equals(recipients.personOf(name).orElseGet(() -> recipients.personMeant(name)));
     }
 
     /** Whoever finishes a shift of the person, and hears of it from Tocsin only if notices about shifts are on. */

@@ -1,5 +1,7 @@
 package io.tocsin.cli.sources.add;
 
+import java.util.Set;
+import java.util.TreeSet;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.sources.add.Outcome.Result;
 import io.tocsin.collect.probe.ProbeSettings;
@@ -34,19 +36,25 @@ public final class Removal {
     }
 
     /** Removes the probes of a page, one target, or all targets and probes of a host. */
-    public Outcome remove(Address address) {
+    public Outcome remove(Address address, HostRemains remains) {
         List<String> removed = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         List<String> left = new ArrayList<>();
         if (address instanceof Address.Host host) {
             removeTargets(host, removed, notes, left);
-            left.addAll(otherMentions(host));
         }
         for (ProbeSettings probe : settings.probes()) {
             if (isOf(probe, address) && edit.entries(COLLECT, PROBES).containsKey(probe.name())) {
+                if (address instanceof Address.Page) {
+                    notes.add(afterMove(probe));
+                }
                 removeEntry(List.of(COLLECT, PROBES, probe.name()), notes);
                 removed.add("the probe " + probe.name());
             }
+        }
+        if (address instanceof Address.Host host && host.port() == 0) {
+            notes.addAll(removed.isEmpty() && left.isEmpty() ? remains.unconfigured(host.host()) : remains.unknownJobs());
+            left.addAll(remains.expecting(namesOf(host)));
         }
         notes.addAll(left);
         if (!removed.isEmpty()) {
@@ -130,19 +138,22 @@ public final class Removal {
         return left < items.size();
     }
 
-    /** What would go on expecting the node, and is more than this command should decide on. */
-    private List<String> otherMentions(Address.Host host) {
-        List<String> mentions = new ArrayList<>();
-        settings.sources().checkIns().forEach((name, job) -> {
-            if (host.host().equalsIgnoreCase(job.node())) {
-                mentions.add("collect.checkins." + name + " still expects a job of it; remove that by hand");
-            }
-        });
-        settings.clusters().stream()
-                .filter(cluster -> cluster.nodes().contains(host.host()))
-                .forEach(cluster -> mentions.add("clusters." + cluster.cluster()
-                        + ".nodes still lists it; remove that by hand, and restart Tocsin"));
-        return host.port() == 0 ? mentions : List.of();
+    /** The host, and its node if that has another name. The many nodes behind one exporter are other machines. */
+    private Set<String> namesOf(Address.Host host) {
+        List<String> nodes = listed.stream()
+                .filter(target -> target.host().equalsIgnoreCase(host.host()))
+                .map(ListedTarget::node)
+                .distinct()
+                .toList();
+        return nodes.size() == 1 ? Set.copyOf(List.of(host.host(), nodes.get(0))) : Set.of(host.host());
+    }
+
+    /** Names the keys that a new probe would lack, without their values, which may be secret. */
+    private String afterMove(ProbeSettings probe) {
+        Set<String> own = new TreeSet<>(edit.entries(COLLECT, PROBES, probe.name()).keySet());
+        own.removeAll(Set.of("node", "component", "http", "http_file", "lands_on"));
+        return "if the page has moved: ./tocsin add NEW-URL"
+                + (own.isEmpty() ? "" : "; this probe also had " + String.join(", ", own));
     }
 
     /** Removes a receiver. */

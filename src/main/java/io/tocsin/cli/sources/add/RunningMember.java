@@ -29,9 +29,10 @@ public final class RunningMember {
      * What has become of a written file.
      *
      * @param refused whether the member keeps its former configuration
+     * @param active whether all members are known to run with it
      * @param lines say so, and what to copy to other members
      */
-    public record Reload(boolean refused, List<String> lines) {}
+    public record Reload(boolean refused, boolean active, List<String> lines) {}
 
     /** Takes the address from the configuration, unless the user names another. */
     public RunningMember(Settings settings, ApiOption option, Terminal terminal) {
@@ -65,6 +66,7 @@ public final class RunningMember {
     public Reload reload(List<String> files) {
         List<String> lines = new ArrayList<>();
         boolean refused = false;
+        boolean active = false;
         int members = 0;
         try {
             JsonNode result = api.postForResult("/-/reload", "result").path("configuration");
@@ -80,6 +82,10 @@ public final class RunningMember {
             }
             JsonNode settled = settledMembers();
             members = settled.path("members").size();
+            active = Json.text(result, "result").equals("taken")
+                    && settled.has("members")
+                    && !settled.path("settling").asBoolean()
+                    && settled.path("differences").isEmpty();
             lines.addAll(Json.texts(settled.path("differences"), "text"));
         } catch (Exit notAsked) {
             lines.add(
@@ -93,7 +99,7 @@ public final class RunningMember {
             lines.add("Each member reads its own files, so copy " + String.join(" and ", files)
                     + " to the other members. If their files differ, run this command there.");
         }
-        return new Reload(refused, lines);
+        return new Reload(refused, active, lines);
     }
 
     /** Waits until the members have taken a change into account, as they would otherwise say who was paged before it. */
@@ -109,6 +115,11 @@ public final class RunningMember {
     /** Why a page would not arrive, a sentence each; none if it would, or if no Tocsin answers. */
     public List<String> pagingProblems() {
         return Json.texts(ask("/api/v1/paging").path("problems"));
+    }
+
+    /** Its calls end the command if they fail. */
+    ApiClient api() {
+        return api;
     }
 
     /** An empty document if it does not answer. */
