@@ -513,7 +513,8 @@ public final class Appliance implements AutoCloseable {
 
     /** The alerts of all webhooks are in one cluster, so that no edit parts an alert from its end. */
     private WebhookVerticle.Member forWebhooks() {
-        // longer than the router retries, so that no attempt is still under way when the next message of its key follows
+        // longer than the router retries, so that no attempt is still under way when the next message of its key
+        // follows
         Commands commands = ports.monitor().commands().caller(Duration.ofMinutes(2));
         return new WebhookVerticle.Member(
                 message -> commands.execute(new Command.Posted(Head.DEFAULT_CLUSTER, message)),

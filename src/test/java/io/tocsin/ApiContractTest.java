@@ -755,7 +755,8 @@ class ApiContractTest {
         examples(page, "/api/v1/pages");
         JsonObject body = JsonObject.of("to", "none", "message", "help", "requested_by", "sam");
         assertDescribed(page, 404, call("POST", "/api/v1/pages", body.encode()));
-        assertDescribed(page, 400, call("POST", "/api/v1/pages", body.put("message", "").encode()));
+        assertDescribed(
+                page, 400, call("POST", "/api/v1/pages", body.put("message", "").encode()));
         assertDescribed("GET /api/v1/pages/{id}", 404, call("GET", "/api/v1/pages/" + critical, null));
     }
 

@@ -1,18 +1,14 @@
 package io.tocsin.api;
 
-import io.tocsin.model.ChangeKind;
+import io.tocsin.bus.CommandKeys;
+import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.model.Alert;
-import java.util.stream.Collectors;
+import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.PageAlert;
 import io.tocsin.model.Tokens;
-import io.tocsin.bus.CommandKeys;
-import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.CommandReader;
 import io.tocsin.monitor.port.Commands;
@@ -26,6 +22,10 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Pages a rota or a person for a colleague, and says what has become of such a page. */
 final class ColleaguePageRoutes {
@@ -60,17 +60,24 @@ final class ColleaguePageRoutes {
         String to = fields.required("to", CommandReader.MAX_NAME).strip();
         caller.auditDetails(to, caller.detail());
         // people paste from tickets and chats, and the message of an alert is one line
-        String message = fields.lines("message", PageAlert.LONGEST_TEXT).replaceAll("(?U)\\s+", " ").strip();
+        String message = fields.lines("message", PageAlert.LONGEST_TEXT)
+                .replaceAll("(?U)\\s+", " ")
+                .strip();
         String requestId = HexFormat.of().formatHex(Tokens.random(REQUEST_ID_BYTES));
-        Responses.send(ctx, commands.execute(new Command.Page(requestId, to, message, by)).map(paged -> {
-            caller.auditDetails(paged.getString("alert_id"), "to " + to + (caller.detail() == null ? "" : "; " + caller.detail()));
-            return paged;
-        }));
+        Responses.send(
+                ctx,
+                commands.execute(new Command.Page(requestId, to, message, by)).map(paged -> {
+                    caller.auditDetails(
+                            paged.getString("alert_id"),
+                            "to " + to + (caller.detail() == null ? "" : "; " + caller.detail()));
+                    return paged;
+                }));
     }
 
     private void show(RoutingContext ctx) {
         String id = RequestParameters.path(ctx, "id", "alert", MAX_ID_LENGTH);
-        Responses.send(ctx, reads.read(() -> progress(AlertRoutes.stored(history, id)).toBuffer()));
+        Responses.send(
+                ctx, reads.read(() -> progress(AlertRoutes.stored(history, id)).toBuffer()));
     }
 
     private JsonObject progress(Life life) {
@@ -91,18 +98,29 @@ final class ColleaguePageRoutes {
                 .put("requested_by", PageAlert.author(page))
                 .put("state", page.state().wire())
                 .put("acknowledged_by", page.ack() == null ? null : page.ack().by())
-                .put("silenced_by", page.suppression() == null ? null : page.suppression().by())
-                .put("resolved_by", page.resolution() == null ? null : page.resolution().by())
-                .put("deliveries", new JsonArray(byReceiver.values().stream().map(ColleaguePageRoutes::delivery).toList()));
+                .put(
+                        "silenced_by",
+                        page.suppression() == null ? null : page.suppression().by())
+                .put(
+                        "resolved_by",
+                        page.resolution() == null ? null : page.resolution().by())
+                .put(
+                        "deliveries",
+                        new JsonArray(byReceiver.values().stream()
+                                .map(ColleaguePageRoutes::delivery)
+                                .toList()));
     }
 
     /** A receiver has got the page if it has accepted any of its notifications. */
     private static JsonObject delivery(List<Notification> ofReceiver) {
-        boolean sent = ofReceiver.stream().anyMatch(one -> one.state() == NotificationState.SENT || one.partlyDelivered());
+        boolean sent =
+                ofReceiver.stream().anyMatch(one -> one.state() == NotificationState.SENT || one.partlyDelivered());
         Notification first = ofReceiver.get(0);
         List<Notification.Attempt> attempts = first.attempts();
         boolean failing = !sent && (!attempts.isEmpty() || first.state() == NotificationState.FAILED);
-        String error = attempts.isEmpty() ? first.stateDetail() : attempts.get(attempts.size() - 1).detail();
+        String error = attempts.isEmpty()
+                ? first.stateDetail()
+                : attempts.get(attempts.size() - 1).detail();
         return new JsonObject()
                 .put("receiver", first.receiver())
                 .put("state", sent ? "sent" : failing ? "failing" : "waiting")

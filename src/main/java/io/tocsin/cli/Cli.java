@@ -123,6 +123,8 @@ public final class Cli {
         });
         Ansi ansi = Output.helpAnsi(args, terminal);
         HelpPages.addTo(commands);
+        // "@ann please look" is the text of a page, and names no file of arguments
+        commands.setExpandAtFiles(!(one && args[0].equals("page")));
         return commands.setColorScheme(CommandLine.Help.defaultColorScheme(ansi))
                 .setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))

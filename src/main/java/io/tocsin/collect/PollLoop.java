@@ -1,11 +1,11 @@
 package io.tocsin.collect;
 
-import java.util.function.BooleanSupplier;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**

@@ -1,6 +1,5 @@
 package io.tocsin.evaluate;
 
-import io.tocsin.model.PageAlert;
 import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.evaluate.parse.RuleMarks;
 import io.tocsin.evaluate.routes.FallbackWarning;
@@ -11,6 +10,7 @@ import io.tocsin.model.Consequence;
 import io.tocsin.model.Escalation;
 import io.tocsin.model.FlapDetection;
 import io.tocsin.model.NameSets;
+import io.tocsin.model.PageAlert;
 import io.tocsin.model.Recovery;
 import io.tocsin.model.Route;
 import java.util.ArrayList;

@@ -3,10 +3,11 @@ package io.tocsin.evaluate;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Consequence;
 import io.tocsin.model.FlapDetection;
-import java.util.HashMap;
-import java.util.Map;
 import io.tocsin.model.PageAlert;
 import io.tocsin.model.Recovery;
+import java.util.HashMap;
+import java.util.Map;
+
 /**
  * Knows whom each open {@linkplain PageAlert page of a colleague} names, and keeps rules from doing more than route and escalate it. Tocsin
  * does not know what a page is about, so it has no cause, hides nothing and begins no recovery action.

@@ -1,6 +1,5 @@
 package io.tocsin.evaluate;
 
-import io.tocsin.model.PageAlert;
 import io.tocsin.evaluate.declared.ConcludedFact;
 import io.tocsin.evaluate.declared.ConcludedFacts;
 import io.tocsin.evaluate.engine.AlphaFilter;
@@ -33,6 +32,7 @@ import io.tocsin.evaluate.tables.LimitGroup;
 import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.NamedMetrics;
+import io.tocsin.model.PageAlert;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import java.nio.file.Path;
@@ -523,8 +523,10 @@ public final class RuleSet implements AutoCloseable {
     /** The names that are written in the steps which rules add, each with the first rule that has it. */
     public Map<String, RuleRef> stepNames() {
         Map<String, RuleRef> names = new TreeMap<>();
-        rules().stream().filter(rule -> rule.text().contains("Escalation") && !RuleAttributes.isDisabled(rule))
-                .forEach(rule -> RightSide.of(rule.text()).stepNames().forEach(name -> names.putIfAbsent(name, rule.ref())));
+        rules().stream()
+                .filter(rule -> rule.text().contains("Escalation") && !RuleAttributes.isDisabled(rule))
+                .forEach(rule ->
+                        RightSide.of(rule.text()).stepNames().forEach(name -> names.putIfAbsent(name, rule.ref())));
         return names;
     }
 

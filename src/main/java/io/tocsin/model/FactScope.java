@@ -19,8 +19,9 @@ public final class FactScope {
         String node = nodeOf(fact);
         if ((node == null || alert.node() == null || node.equals(alert.node()))
                 && labelsAgree(labelsOf(alert), labelsOf(fact))
- // a total has no node, so the labels of the alert's node say whether it is a part of that
- && (node != null || alert.perLabelSet().stream().anyMatch(one -> labelsAgree(one.labels(), labelsOf(fact))))) {
+                // a total has no node, so the labels of the alert's node say whether it is a part of that
+                && (node != null
+                        || alert.perLabelSet().stream().anyMatch(one -> labelsAgree(one.labels(), labelsOf(fact))))) {
             return true;
         }
         return (node == null || alert.subject().startsWith(node))

@@ -40,7 +40,9 @@ public final class WebhookAlert {
      * @param ofRoute as {@link Route#group}
      */
     public static String group(Alert alert, String ofRoute) {
-        return ofRoute.isEmpty() && is(alert) && alert.symptom().context().get(GROUP) instanceof String own ? "(" + own + ")" : ofRoute;
+        return ofRoute.isEmpty() && is(alert) && alert.symptom().context().get(GROUP) instanceof String own
+                ? "(" + own + ")"
+                : ofRoute;
     }
 
     /** Why an alert has ended whose sender has sent no end in this time. */

@@ -62,7 +62,13 @@ public record WebhookMessage(
         }
 
         /** Without a group. */
-        public Content(String message, Severity severity, String node, Map<String, String> labels, String link, Duration endsAfter) {
+        public Content(
+                String message,
+                Severity severity,
+                String node,
+                Map<String, String> labels,
+                String link,
+                Duration endsAfter) {
             this(message, severity, node, labels, link, endsAfter, null);
         }
     }

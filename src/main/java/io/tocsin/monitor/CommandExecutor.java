@@ -1,10 +1,10 @@
 package io.tocsin.monitor;
 
-import io.tocsin.monitor.pages.ColleaguePages;
 import io.tocsin.model.Cause;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.evidence.InternalFindings;
+import io.tocsin.monitor.pages.ColleaguePages;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.readings.SeriesRemoval;
 import io.tocsin.monitor.readings.TelemetryFindings;

@@ -1,6 +1,5 @@
 package io.tocsin.monitor;
 
-import io.tocsin.monitor.pages.ColleaguePages;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SessionSettings;
@@ -36,6 +35,7 @@ import io.tocsin.monitor.likely.RouteComparison;
 import io.tocsin.monitor.notifications.AlertNotifications;
 import io.tocsin.monitor.outage.OutageResponses;
 import io.tocsin.monitor.outage.Outages;
+import io.tocsin.monitor.pages.ColleaguePages;
 import io.tocsin.monitor.readings.HealthReports;
 import io.tocsin.monitor.readings.LateReadings;
 import io.tocsin.monitor.readings.NodeResolver;

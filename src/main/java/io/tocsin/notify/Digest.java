@@ -1,6 +1,5 @@
 package io.tocsin.notify;
 
-import io.tocsin.model.PageAlert;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Change;
@@ -10,6 +9,7 @@ import io.tocsin.model.Headline;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Notification;
+import io.tocsin.model.PageAlert;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;

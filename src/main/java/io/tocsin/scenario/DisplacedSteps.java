@@ -143,7 +143,10 @@ public final class DisplacedSteps {
     }
 
     private void compare(Map<String, Planned> before, Map<String, Planned> after, Map<Escalation, String> taken) {
-        taken.keySet().forEach(one -> one.to().forEach(name -> reached.putIfAbsent(name, simulator.monitor().now())));
+        taken.keySet()
+                .forEach(one -> one.to()
+                        .forEach(name ->
+                                reached.putIfAbsent(name, simulator.monitor().now())));
         before.forEach((rule, planned) -> {
             if (!taken.isEmpty() && !taken.containsValue(rule) && !planned.equals(after.get(rule))) {
                 losses.putIfAbsent(
@@ -158,8 +161,9 @@ public final class DisplacedSteps {
         losses.forEach((rule, loss) -> {
             boolean isOwn = isOwn(rule);
             String blamed = isOwn ? rule : loss.by;
-            List<String> names =
-                    loss.planned.names.stream().filter(name -> reached.getOrDefault(name, Instant.MAX).isAfter(loss.planned.due)).toList();
+            List<String> names = loss.planned.names.stream()
+                    .filter(name -> reached.getOrDefault(name, Instant.MAX).isAfter(loss.planned.due))
+                    .toList();
             if (!names.isEmpty() && isOwn(blamed) && !rules.isRouteRow(rules.rule(rule))) {
                 unreached.computeIfAbsent(blamed, any -> new LinkedHashSet<>()).addAll(names);
                 reasons.putIfAbsent(

@@ -58,7 +58,8 @@ final class RuleIndex {
     /** Rules that route to a receiver. */
     List<RuleInfo> routing(String receiver) {
         return withRows(
-                rules(right -> right.receivers().contains(receiver) || right.stepNames().contains(receiver)),
+                rules(right -> right.receivers().contains(receiver)
+                        || right.stepNames().contains(receiver)),
                 row -> row.receivers().contains(receiver));
     }
 

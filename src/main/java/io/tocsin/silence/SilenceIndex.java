@@ -1,10 +1,10 @@
 package io.tocsin.silence;
 
-import io.tocsin.model.PageAlert;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Finding;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.PageAlert;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Suppression;
@@ -229,8 +229,7 @@ public final class SilenceIndex {
     private List<List<Suppression>> perLabelSet(Alert alert, Instant now) {
         List<List<Suppression>> found = new ArrayList<>(1);
         for (Alert one : alert.perLabelSet()) {
-            found.add(
-                    matching(name -> MatcherSet.label(one, name), matchers -> areMeantFor(matchers, one), now));
+            found.add(matching(name -> MatcherSet.label(one, name), matchers -> areMeantFor(matchers, one), now));
         }
         return found;
     }

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class AlertConclusionsTest {
     private final List<String> changed = new ArrayList<>();
     private final AlertConclusions conclusions = new AlertConclusions(
-            new OpenChanges(name -> null), new OpenPages(),
+            new OpenChanges(name -> null),
+            new OpenPages(),
             rule -> RuleMarks.NONE,
             changed::add,
             name -> true,

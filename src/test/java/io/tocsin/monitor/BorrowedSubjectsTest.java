@@ -1,10 +1,11 @@
 package io.tocsin.monitor;
 
+import static io.tocsin.monitor.MonitorFixture.rules;
+import static io.tocsin.monitor.SampleTelemetry.metric;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tocsin.evaluate.RuleSet;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static io.tocsin.monitor.SampleTelemetry.metric;
-import static io.tocsin.monitor.MonitorFixture.rules;
 
 /** A declared fact may stand between a reading and its finding, which still behaves as one about that reading. */
 class BorrowedSubjectsTest {
@@ -18,7 +19,8 @@ class BorrowedSubjectsTest {
                 rule "that is bad"
                 when $l : Lag()
                 then insertLogical(Finding.of("lag", $l.reading()).warning("lags").staysWhile(Metric(value > 5))); end
-                """); MonitorFixture monitor = new MonitorFixture(rules)) {
+                """);
+                MonitorFixture monitor = new MonitorFixture(rules)) {
             monitor.put(1, metric("n1", "lag", 1, 9), metric("n1", "threads", 1, 100));
             monitor.put(2, metric("n1", "lag", 2, 6));
             assertThat(monitor.isOpen("lag")).isTrue();
@@ -37,7 +39,8 @@ class BorrowedSubjectsTest {
                 end
                 rule "a job" when $m : Metric(name == "job") then insertLogical(new Job($m.node(), !$m.fresh())); end
                 rule "it has ended" when $j : Job(ended) then insertLogical(Finding.of("job", $j).warning("ended").holdFor("10m")); end
-                """); MonitorFixture monitor = new MonitorFixture(rules)) {
+                """);
+                MonitorFixture monitor = new MonitorFixture(rules)) {
             monitor.put(1, metric("n1", "job", 1, 1));
             monitor.advance(1800);
 

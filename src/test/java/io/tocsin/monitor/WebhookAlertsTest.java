@@ -98,7 +98,8 @@ class WebhookAlertsTest {
 
     /** @param time by the clock of the sender; null for none */
     private String start(int second, String key, Instant time) {
-        Content content = new Content(key + " is failing since " + second, severity, node, FIXED, null, endsAfter, group);
+        Content content =
+                new Content(key + " is failing since " + second, severity, node, FIXED, null, endsAfter, group);
         return post(second, new WebhookMessage(webhook, FIXED, Kind.START, key, time, content));
     }
 
@@ -450,9 +451,16 @@ class WebhookAlertsTest {
         fixture.restart(120);
         severity = Severity.INFO;
         start(500, "remark", null);
-        assertThat(withSubject("(further alerts)")).returns(true, Alert::acknowledged).returns(Severity.CRITICAL, Alert::severity);
+        assertThat(withSubject("(further alerts)"))
+                .returns(true, Alert::acknowledged)
+                .returns(Severity.CRITICAL, Alert::severity);
         end(510, "down", null);
         assertThat(withSubject("(further alerts)").severity()).isEqualTo(Severity.WARNING);
+        assertThat(withSubject("(further alerts)").acknowledged()).isTrue();
+        end(520, "slow", null);
+        assertThat(withSubject("(further alerts)").acknowledged())
+                .as("nobody has seen the remark")
+                .isFalse();
     }
 
     private void startTwoOfOnePolicyAndOneOfAnother() {
@@ -468,7 +476,9 @@ class WebhookAlertsTest {
         fixture.keepIncidents(0, "pagerduty");
         startTwoOfOnePolicyAndOneOfAnother();
 
-        assertThat(withSubject("a").incidentId()).isEqualTo(withSubject("b").incidentId()).isNotEqualTo(withSubject("c").incidentId());
+        assertThat(withSubject("a").incidentId())
+                .isEqualTo(withSubject("b").incidentId())
+                .isNotEqualTo(withSubject("c").incidentId());
     }
 
     @Test
@@ -476,19 +486,25 @@ class WebhookAlertsTest {
         fixture.keepIncidents(0);
         startTwoOfOnePolicyAndOneOfAnother();
 
-        assertThat(fixture.notifications).extracting(Notification::nextAttemptAt).containsExactly(at(1), at(31), at(3));
+        assertThat(fixture.notifications)
+                .extracting(Notification::nextAttemptAt)
+                .containsExactly(at(1), at(31), at(3));
     }
 
     @ParameterizedTest
     @CsvSource({"'', 2", "webhook, 1", "none, 3"})
     void groupByOfARowReplacesTheGroupOfTheBody(String groupBy, int incidents) throws Exception {
-        try (RuleSet table = RuleSet.of(
-                Map.of("site/own.drl", OWN, "routing/own.csv", "labels,receivers,group_by\nwebhook=aws,pagerduty," + groupBy + "\n"))) {
+        try (RuleSet table = RuleSet.of(Map.of(
+                "site/own.drl",
+                OWN,
+                "routing/own.csv",
+                "labels,receivers,group_by\nwebhook=aws,pagerduty," + groupBy + "\n"))) {
             fixture.restart(0, table);
             fixture.keepIncidents(0, "pagerduty");
             startTwoOfOnePolicyAndOneOfAnother();
 
-            assertThat(fixture.alerts().stream().map(Alert::incidentId).distinct()).hasSize(incidents);
+            assertThat(fixture.alerts().stream().map(Alert::incidentId).distinct())
+                    .hasSize(incidents);
             fixture.restart(10, rules);
         }
     }

@@ -271,7 +271,11 @@ final class ReturningProblemsEscalate implements Invariant {
             int first = Math.max(start + step.after(), afterPreviousLevel(route, step, at));
             Message last = null;
             for (Message call : calls) {
-                if (call.at() <= at && manual.wentTo(call, name) && (manual.mayBeStep(call, episode.get(0), step) || causes.contains(call.alert()) && AnswersStopTheirOwn.isOnTheClockOfItsTeam(manual, call, step))) {
+                if (call.at() <= at
+                        && manual.wentTo(call, name)
+                        && (manual.mayBeStep(call, episode.get(0), step)
+                                || causes.contains(call.alert())
+                                        && AnswersStopTheirOwn.isOnTheClockOfItsTeam(manual, call, step))) {
                     last = call;
                 }
             }

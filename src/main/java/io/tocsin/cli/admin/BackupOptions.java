@@ -104,7 +104,9 @@ final class BackupOptions {
 
     /** The incoming webhooks of the present configuration file, as far as it can be read. */
     List<String> webhooks(Terminal terminal) {
-        return Files.isRegularFile(config.place()) ? named(terminal, null).locations().webhooks() : List.of();
+        return Files.isRegularFile(config.place())
+                ? named(terminal, null).locations().webhooks()
+                : List.of();
     }
 
     /** The locations that the values of a configuration name. */

@@ -1,7 +1,5 @@
 package io.tocsin.cli.admin;
 
-import java.util.Set;
-import java.util.TreeSet;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.cli.admin.backup.BackupException;
@@ -18,6 +16,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,14 +52,16 @@ public final class RestoreCommand extends Subcommand {
             // one that was added since the backup loses its alerts too
             webhooks.addAll(options.webhooks(terminal));
             List<Restore.Restored> files = Restore.run(plan, terminal.clock().instant());
-            reply.print(() -> document(backup, files, webhooks), List.of(), () -> print(backup, files, plan.locations()));
+            reply.print(
+                    () -> document(backup, files, webhooks), List.of(), () -> print(backup, files, plan.locations()));
             if (plan.remark() != null) {
                 reply.warn("warning: " + plan.remark());
             }
             if (!webhooks.isEmpty()) {
-                reply.warn("warning: after the start, compare the alerts of these webhooks with their services, which do not repeat"
-                        + " what has started or ended since the backup: " + String.join(", ", webhooks)
-                        + "; see ./tocsin help operations/backup#compare-the-alerts-of-webhooks");
+                reply.warn(
+                        "warning: after the start, compare the alerts of these webhooks with their services, which do not repeat"
+                                + " what has started or ended since the backup: " + String.join(", ", webhooks)
+                                + "; see ./tocsin help operations/backup#compare-the-alerts-of-webhooks");
             }
             return 0;
         } catch (BackupException fault) {

@@ -30,7 +30,10 @@ public final class UnackCommand extends RemoteCommand {
             description = "Reason, for those who are notified.")
     private String message;
 
-    @Option(names = "--given-by", paramLabel = "NAME", description = "Withdraw only what was acknowledged under this name, for whichever team.")
+    @Option(
+            names = "--given-by",
+            paramLabel = "NAME",
+            description = "Withdraw only what was acknowledged under this name, for whichever team.")
     private String givenBy;
 
     @Mixin

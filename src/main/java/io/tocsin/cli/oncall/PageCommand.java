@@ -1,14 +1,5 @@
 package io.tocsin.cli.oncall;
 
-import java.util.function.BooleanSupplier;
-import java.time.Duration;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
-import io.tocsin.model.PageAlert;
-import java.util.Set;
-import java.util.stream.Stream;
-import io.tocsin.model.Text;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.cli.command.ActorOption;
@@ -16,6 +7,15 @@ import io.tocsin.cli.command.ApiClient;
 import io.tocsin.cli.command.RemoteCommand;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
+import io.tocsin.model.PageAlert;
+import io.tocsin.model.Text;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,7 +45,11 @@ public final class PageCommand extends RemoteCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "Rota or person to notify.")
     private String to;
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "TEXT", description = "What is wrong, in up to " + PageAlert.LONGEST_TEXT + " characters.")
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "TEXT",
+            description = "What is wrong, in up to " + PageAlert.LONGEST_TEXT + " characters.")
     private List<String> words;
 
     @Option(names = "--wait", description = "Wait until somebody has responded.")
@@ -77,8 +81,11 @@ public final class PageCommand extends RemoteCommand {
             reply.note("waiting up to " + Text.duration(limit) + " for a response");
             follow(page, limit, () -> false);
         }
-        reply.print(page, List.of(id), () -> reply.line(
-                response(page).orElse("nobody has responded yet; ./tocsin why " + id + " shows who does")));
+        reply.print(
+                page,
+                List.of(id),
+                () -> reply.line(
+                        response(page).orElse("nobody has responded yet; ./tocsin why " + id + " shows who does")));
         boolean reached = hasDelivery(page, "sent") && !page.hasNonNull("unreachable");
         return response(page).isPresent() || limit == null && reached ? 0 : Exit.NEGATIVE;
     }

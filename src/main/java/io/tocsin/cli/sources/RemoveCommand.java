@@ -1,11 +1,10 @@
 package io.tocsin.cli.sources;
 
 import io.tocsin.cli.command.ActorOption;
-import io.tocsin.cli.sources.add.HostRemains;
-import picocli.CommandLine.Mixin;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.sources.add.Address;
 import io.tocsin.cli.sources.add.ConfigEdit;
+import io.tocsin.cli.sources.add.HostRemains;
 import io.tocsin.cli.sources.add.Outcome;
 import io.tocsin.cli.sources.add.PersonRemoval;
 import io.tocsin.cli.sources.add.Removal;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -44,7 +44,8 @@ public final class RemoveCommand extends EditCommand {
     @Option(
             names = "--person",
             paramLabel = "NAME",
-            description = "Person to take out of the rotas, with the receivers that serve nobody else. Withdraws their acknowledgements.")
+            description =
+                    "Person to take out of the rotas, with the receivers that serve nobody else. Withdraws their acknowledgements.")
     private String person;
 
     @Mixin

@@ -104,7 +104,9 @@ public final class ComponentHealthState {
             return null;
         }
         ComponentHealth health = health(probe, checks, now);
-        return undecided.getOrDefault(key(probe), Set.of()).isEmpty() || health.status() == HealthStatus.UNHEALTHY ? health : null;
+        return undecided.getOrDefault(key(probe), Set.of()).isEmpty() || health.status() == HealthStatus.UNHEALTHY
+                ? health
+                : null;
     }
 
     /** Removes a probe that cannot run; its last result no longer counts. */

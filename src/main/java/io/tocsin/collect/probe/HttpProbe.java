@@ -1,7 +1,5 @@
 package io.tocsin.collect.probe;
 
-import java.util.List;
-import io.tocsin.connect.UrlAuthority;
 import io.tocsin.bus.ProductVersion;
 import io.tocsin.connect.ClientTls;
 import io.tocsin.connect.ClientTlsSettings;
@@ -12,6 +10,7 @@ import io.tocsin.connect.SecretFilter;
 import io.tocsin.connect.SteppedTimeout;
 import io.tocsin.connect.TlsError;
 import io.tocsin.connect.UnreadHeadersException;
+import io.tocsin.connect.UrlAuthority;
 import io.tocsin.model.Connection;
 import io.tocsin.model.Text;
 import io.vertx.core.Future;
@@ -24,6 +23,7 @@ import io.vertx.core.http.HttpMethod;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -224,7 +224,8 @@ final class HttpProbe implements Probe {
         String host = Redirects.normalHost(UrlAuthority.of(last.url()).host());
         List<String> expected = settings.checks().landsOn();
         if (!expected.isEmpty() && expected.stream().map(Redirects::normalHost).noneMatch(host::equals)) {
-            details.put("unexpected_host", filter.quote(UrlAuthority.of(last.url()).host(), 200));
+            details.put(
+                    "unexpected_host", filter.quote(UrlAuthority.of(last.url()).host(), 200));
             details.put("expected_host", String.join(" or ", expected));
         }
     }

@@ -1,7 +1,5 @@
 package io.tocsin.collect.probe;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.connect.Connector;
 import io.tocsin.model.Secret;
@@ -15,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Probes that request a URL, and check the status and the body of the response. */
 public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
@@ -48,7 +48,8 @@ public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
      * @param redirectedTo the last address, without secrets; null if no redirect was followed
      */
     public record Trial(String error, String redirectedTo) {
-        private static final Pattern HOST = Pattern.compile("\\w+://([\\w.-]{1,253}|\\[[\\p{XDigit}:.]+])(:\\d*)?(/.*)?");
+        private static final Pattern HOST =
+                Pattern.compile("\\w+://([\\w.-]{1,253}|\\[[\\p{XDigit}:.]+])(:\\d*)?(/.*)?");
 
         /** The host of {@code redirectedTo}; empty if there is none, or if a part of it is hidden as a secret. */
         public Optional<String> host() {
@@ -63,7 +64,8 @@ public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
     public static Future<Trial> tryOnce(ProbeSettings.Http page, Duration timeout, Connector connector) {
         Probe probe = new HttpProbe(connector.vertx(), connector, page, timeout);
         return probe.check()
-                .map(result -> new Trial(result.error(), (String) result.details().get(HttpProbe.REDIRECTED_TO)))
+                .map(result ->
+                        new Trial(result.error(), (String) result.details().get(HttpProbe.REDIRECTED_TO)))
                 .andThen(any -> probe.close());
     }
 
@@ -119,7 +121,8 @@ public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
     private static PageChecks checks(ConfigSection entry) {
         for (String key : List.of("body", "body_not")) {
             if (entry.node(key) != null && !entry.has(key)) {
-                entry.warning(key, "has no value, so it checks nothing; write the text in quotes, as # begins a comment");
+                entry.warning(
+                        key, "has no value, so it checks nothing; write the text in quotes, as # begins a comment");
             }
         }
         if (entry.node("json") instanceof YamlNode.Mapping written) {

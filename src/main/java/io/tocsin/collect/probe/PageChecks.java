@@ -1,7 +1,7 @@
 package io.tocsin.collect.probe;
 
-import java.util.List;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -13,7 +13,8 @@ import java.util.TreeMap;
  * @param jsonMetrics by the name of a metric, the JSON pointer to its number
  * @param landsOn the hosts on which the page is expected after its redirects; empty for any
  */
-public record PageChecks(String bodyNot, Map<String, String> json, Map<String, String> jsonMetrics, List<String> landsOn) {
+public record PageChecks(
+        String bodyNot, Map<String, String> json, Map<String, String> jsonMetrics, List<String> landsOn) {
     /** No such check. */
     public static final PageChecks NONE = new PageChecks(null, Map.of(), Map.of());
 

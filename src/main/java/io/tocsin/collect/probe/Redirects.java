@@ -1,11 +1,11 @@
 package io.tocsin.collect.probe;
 
-import java.util.Locale;
 import io.tocsin.connect.BasicLogin;
 import io.tocsin.connect.UrlAuthority;
 import io.tocsin.model.Limit;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 

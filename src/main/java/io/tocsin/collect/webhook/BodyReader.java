@@ -95,11 +95,9 @@ public final class BodyReader {
     }
 
     private Meaning nothing(Stream<Condition> asked) {
-        return new Meaning.Nothing(asked
-                        .flatMap(condition -> condition.foundIn(body))
-                        .distinct()
-                        .collect(Collectors.joining(" and "))
-                + ", which is neither a start nor an end");
+        return new Meaning.Nothing(
+                asked.flatMap(condition -> condition.foundIn(body)).distinct().collect(Collectors.joining(" and "))
+                        + ", which is neither a start nor an end");
     }
 
     private String key() {
@@ -134,7 +132,8 @@ public final class BodyReader {
 
     /** {@code message: detail; detail}. If that is too long, the longest parts are cut, so a long description costs no other part. */
     private String withDetails(String message) {
-        List<String> parts = Stream.concat(Stream.of(message), webhook.fields().details().listedIn(body))
+        List<String> parts = Stream.concat(
+                        Stream.of(message), webhook.fields().details().listedIn(body))
                 .map(part -> line(part, LONGEST_MESSAGE))
                 .distinct()
                 .toList();

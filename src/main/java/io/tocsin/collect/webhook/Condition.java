@@ -23,10 +23,11 @@ record Condition(List<Map<String, List<String>>> alternatives) {
 
     /** Whether each pointer of some alternative finds one of its values. */
     boolean holdsFor(JsonBody body) {
-        return alternatives.stream().anyMatch(values -> values.entrySet().stream().allMatch(one -> {
-            String found = body.text(one.getKey());
-            return one.getValue().stream().anyMatch(value -> value.equalsIgnoreCase(found));
-        }));
+        return alternatives.stream()
+                .anyMatch(values -> values.entrySet().stream().allMatch(one -> {
+                    String found = body.text(one.getKey());
+                    return one.getValue().stream().anyMatch(value -> value.equalsIgnoreCase(found));
+                }));
     }
 
     /** What its pointers find, each as {@code /state is "closed"}. */

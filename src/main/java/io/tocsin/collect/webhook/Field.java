@@ -1,13 +1,13 @@
 package io.tocsin.collect.webhook;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.tocsin.model.Text;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -71,7 +71,12 @@ record Field(List<Choice> choices) {
                 if (value == null) {
                     return null;
                 }
-                text.append(encoded.contains(i) ? URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20") : value).append(texts.get(i + 1));
+                text.append(
+                                encoded.contains(i)
+                                        ? URLEncoder.encode(value, StandardCharsets.UTF_8)
+                                                .replace("+", "%20")
+                                        : value)
+                        .append(texts.get(i + 1));
             }
             return text.toString();
         }

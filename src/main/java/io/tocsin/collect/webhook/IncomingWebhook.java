@@ -27,7 +27,8 @@ public record IncomingWebhook(
     }
 
     /** Where a body has the parts of an alert. Only the key is always set. */
-    record Fields(Field key, Field message, Field details, Field severity, Field node, Field link, Field time, Field group) {}
+    record Fields(
+            Field key, Field message, Field details, Field severity, Field node, Field link, Field time, Field group) {}
 
     /** The labels that do not depend on a body, with the name of the webhook. */
     Map<String, String> fixedLabels() {

@@ -1,6 +1,5 @@
 package io.tocsin.collect.webhook;
 
-import java.util.Collections;
 import io.tocsin.collect.webhook.Field.Choice;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
@@ -13,6 +12,7 @@ import io.tocsin.platform.settings.YamlNode;
 import io.tocsin.platform.settings.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -156,7 +156,9 @@ public final class IncomingWebhookReader {
         List<YamlNode> written = items(section.node(key)).toList();
         if (!written.stream().allMatch(YamlNode.Mapping.class::isInstance)) {
             if (section.has(key)) {
-                section.problem(key, "expected a pointer with its value, such as {/incident/state: closed}, or a list of these");
+                section.problem(
+                        key,
+                        "expected a pointer with its value, such as {/incident/state: closed}, or a list of these");
             }
             return new Condition(List.of());
         }
@@ -177,7 +179,8 @@ public final class IncomingWebhookReader {
             if (!pointer.startsWith("/")) {
                 section.problem(one.key(), key, noPointer(pointer));
             } else if (texts.isEmpty()) {
-                section.problem(one.key(), key, Text.clean(pointer) + " needs a value or a list, such as [closed, resolved]");
+                section.problem(
+                        one.key(), key, Text.clean(pointer) + " needs a value or a list, such as [closed, resolved]");
             } else {
                 values.put(pointer, texts);
             }

@@ -1,7 +1,5 @@
 package io.tocsin.collect.webhook;
 
-import java.util.ArrayList;
-import java.util.Objects;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
@@ -21,9 +19,11 @@ import io.tocsin.model.Text;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /**
@@ -132,7 +132,8 @@ final class JsonBody {
         JsonNode node = nodeAt(pointer);
         List<String> items = new ArrayList<>();
         if (node.isArray()) {
-            node.forEach(item -> items.add(item.isObject() ? pair(text(item.path("name")), item.path("value")) : text(item)));
+            node.forEach(item ->
+                    items.add(item.isObject() ? pair(text(item.path("name")), item.path("value")) : text(item)));
         } else {
             node.properties().forEach(one -> items.add(pair(one.getKey(), one.getValue())));
         }

@@ -53,7 +53,10 @@ final class MessageQueue {
     private record Waiting(WebhookMessage message, long sinceNanos, Promise<JsonObject> answer) {}
 
     /** @param dropped is told of each message that has waited in vain, with the reason */
-    MessageQueue(Function<WebhookMessage, Future<JsonObject>> owner, TimerClock clock, BiConsumer<WebhookMessage, String> dropped) {
+    MessageQueue(
+            Function<WebhookMessage, Future<JsonObject>> owner,
+            TimerClock clock,
+            BiConsumer<WebhookMessage, String> dropped) {
         this.owner = owner;
         this.clock = clock;
         this.dropped = dropped;
@@ -66,7 +69,8 @@ final class MessageQueue {
         }
         Promise<JsonObject> answer = Promise.promise();
         Runnable cancel = clock.after(
-                RESPOND_WITHIN, () -> answer.tryFail("it still waits for the monitor after " + Text.duration(RESPOND_WITHIN)));
+                RESPOND_WITHIN,
+                () -> answer.tryFail("it still waits for the monitor after " + Text.duration(RESPOND_WITHIN)));
         Key key = new Key(message.webhook(), message.key());
         Deque<Waiting> ofKey = waiting.computeIfAbsent(key, any -> new ArrayDeque<>());
         ofKey.add(new Waiting(message, clock.nanos(), answer));
@@ -138,9 +142,16 @@ final class MessageQueue {
     }
 
     private void dropExpired(Key key) {
-        while (first(key) != null && clock.nanos() - first(key).sinceNanos >= KEEP_FOR.toNanos()) {
-            dropFirst(key, "no monitor has taken it within " + Text.duration(KEEP_FOR));
+        while (first(key) != null
+                && clock.nanos() - first(key).sinceNanos
+                        >= patience(first(key).message).toNanos()) {
+            dropFirst(key, "no monitor has taken it within " + Text.duration(patience(first(key).message)));
         }
+    }
+
+    /** An end without a time cannot be ordered, so a late one could end a newer start that another member has passed on. */
+    private static Duration patience(WebhookMessage message) {
+        return message.kind() == WebhookMessage.Kind.END && message.time() == null ? RESPOND_WITHIN : KEEP_FOR;
     }
 
     private void dropFirst(Key key, String reason) {

@@ -24,7 +24,10 @@ final class ResourceName {
     static JsonNode parts(String text) {
         Matcher aws = OF_AWS.matcher(text);
         if (aws.lookingAt()) {
-            return JsonNodeFactory.instance.objectNode().put("region", aws.group(2)).put("console", CONSOLES.get(aws.group(1)));
+            return JsonNodeFactory.instance
+                    .objectNode()
+                    .put("region", aws.group(2))
+                    .put("console", CONSOLES.get(aws.group(1)));
         }
         Matcher azure = OF_AZURE.matcher(text);
         return azure.lookingAt()

@@ -1,6 +1,5 @@
 package io.tocsin.collect.webhook;
 
-import java.util.Objects;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.CollectorContext;
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -196,7 +196,10 @@ public final class WebhookVerticle extends VerticleBase {
     }
 
     private Future<JsonObject> send(WebhookMessage message) {
-        return allUpgraded().compose(all -> queue.send(message)).compose(this::ifLasting).onSuccess(stored -> failing = false);
+        return allUpgraded()
+                .compose(all -> queue.send(message))
+                .compose(this::ifLasting)
+                .onSuccess(stored -> failing = false);
     }
 
     /** On a temporary copy a body is carried out, so that it pages, but its sender is not told that it is safe. */

@@ -1,14 +1,14 @@
 package io.tocsin.config.reload;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import io.tocsin.model.RuleRef;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.routes.RouteRow;
+import io.tocsin.model.RuleRef;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.simulate.CriticalRouting;
 import io.tocsin.monitor.simulate.CriticalRouting.Receivers;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -116,7 +116,8 @@ public record ReloadDecision(Set<Part> heldBack, Objection objection, List<Strin
         Map<String, RuleRef> unknown = new LinkedHashMap<>(unknownInSteps(after));
         unknown.keySet().removeAll(unknownInSteps(before).keySet());
         after.rows().unknownSince(before.rows()).forEach((name, row) -> unknown.put(name, row.rule()));
-        List<String> all = unknown.entrySet().stream().map(one -> Text.clean(one.getValue().place() + " names " + one.getKey()
+        List<String> all = unknown.entrySet().stream()
+                .map(one -> Text.clean(one.getValue().place() + " names " + one.getKey()
                         + ", which is not a receiver, rota or person; nothing is sent there"))
                 .toList();
         return all.size() <= MAX_WARNINGS

@@ -37,7 +37,8 @@ final class EscalationCheck {
                 .first("new Escalation", "Escalation.step")
                 .argument(0)
                 .code()
-                .split("\\.", 2)[0].strip();
+                .split("\\.", 2)[0]
+                .strip();
         return rule.patterns().stream()
                 .filter(pattern -> pattern.role() == FactPattern.Role.EACH && binds(pattern, alert))
                 .flatMap(pattern -> pattern.constraints().stream())

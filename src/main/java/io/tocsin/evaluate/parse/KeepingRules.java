@@ -192,9 +192,14 @@ public final class KeepingRules {
                 .filter(pattern -> subject == null
                         ? about.equals(pattern.variable())
                         : givesSubject(pattern, subject.argument(0).code()))
-                .map(pattern -> declaresSubject(pattern) ? Selection.BORROWED : Selection.of(pattern.type(), text, pattern.inside(), functions))
+                .map(pattern -> declaresSubject(pattern)
+                        ? Selection.BORROWED
+                        : Selection.of(pattern.type(), text, pattern.inside(), functions))
                 .findFirst()
-                .orElse(subject != null || about.matches("[\\w$]+\\.(?!node|cluster)\\w+\\(\\)") ? Selection.BORROWED : Selection.NONE);
+                .orElse(
+                        subject != null || about.matches("[\\w$]+\\.(?!node|cluster)\\w+\\(\\)")
+                                ? Selection.BORROWED
+                                : Selection.NONE);
     }
 
     private boolean declaresSubject(PatternText pattern) {

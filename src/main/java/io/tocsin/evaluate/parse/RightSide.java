@@ -196,7 +196,11 @@ public final class RightSide {
 
     /** The names in the steps that are concluded, as far as they are written as text. */
     public List<String> stepNames() {
-        return calls(".to").stream().flatMap(to -> to.arguments().stream()).map(Argument::literal).filter(name -> name != null && !name.isEmpty()).toList();
+        return calls(".to").stream()
+                .flatMap(to -> to.arguments().stream())
+                .map(Argument::literal)
+                .filter(name -> name != null && !name.isEmpty())
+                .toList();
     }
 
     /** Whether an escalation is concluded. */

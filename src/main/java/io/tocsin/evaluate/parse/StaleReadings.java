@@ -1,12 +1,11 @@
 package io.tocsin.evaluate.parse;
 
-import java.util.function.BiFunction;
 import io.tocsin.model.RuleInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.BiPredicate;
+import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package io.tocsin.evaluate.routes;
 
-import io.tocsin.model.PageAlert;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Change;
 import io.tocsin.model.Head;
+import io.tocsin.model.PageAlert;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Severity;
 import io.tocsin.silence.MatcherIndex;

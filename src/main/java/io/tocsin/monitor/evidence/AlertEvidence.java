@@ -1,6 +1,5 @@
 package io.tocsin.monitor.evidence;
 
-import io.tocsin.model.PageAlert;
 import io.tocsin.evaluate.CountedEvidence;
 import io.tocsin.evaluate.FactLookup;
 import io.tocsin.evaluate.RuleSet;
@@ -14,6 +13,7 @@ import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Life;
+import io.tocsin.model.PageAlert;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Severity;

@@ -1,6 +1,5 @@
 package io.tocsin.monitor.lane;
 
-import io.tocsin.model.WebhookMessage;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.TelemetryBatch;
@@ -9,6 +8,7 @@ import io.tocsin.evaluate.SeriesGrowth;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
+import io.tocsin.model.WebhookMessage;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.RuleChange;

@@ -16,7 +16,6 @@ import io.tocsin.monitor.causes.LikelyLinks;
 import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -145,12 +144,18 @@ public final class GroupEndings implements AlertFollower {
     /** The consequences whose release will not reach the readers of their cause, as they are acknowledged or the hours of their row have ended. */
     private List<Life> releasedUnheard(Alert cause) {
         Set<String> ids = session.concluded().consequences(cause.id());
-        return ids.isEmpty() || SeveralNodes.isAboutSeveral(cause) ? List.of() : ids.stream()
-                .sorted()
-                .map(alerts::life)
-                .filter(one -> one != null && Suppression.isConsequence(one.alert()) && !one.alert().stale() && !SeveralNodes.isLoss(one.alert()))
-                .filter(one -> one.alert().acknowledged() || !one.tracking().schedule().left().isEmpty())
-                .toList();
+        return ids.isEmpty() || SeveralNodes.isAboutSeveral(cause)
+                ? List.of()
+                : ids.stream()
+                        .sorted()
+                        .map(alerts::life)
+                        .filter(one -> one != null
+                                && Suppression.isConsequence(one.alert())
+                                && !one.alert().stale()
+                                && !SeveralNodes.isLoss(one.alert()))
+                        .filter(one -> one.alert().acknowledged()
+                                || !one.tracking().schedule().left().isEmpty())
+                        .toList();
     }
 
     /** An acknowledged alert gets no new message after its silence, or after a cause that holds back the ended one too. */

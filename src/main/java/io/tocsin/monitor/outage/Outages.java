@@ -1,6 +1,5 @@
 package io.tocsin.monitor.outage;
 
-import io.tocsin.model.OutageResponse;
 import static io.tocsin.monitor.outage.TrackedOutage.FEWEST;
 import static io.tocsin.monitor.outage.TrackedOutage.TOGETHER;
 
@@ -12,6 +11,7 @@ import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
+import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Standing;
@@ -209,7 +209,8 @@ public final class Outages implements AlertFollower {
         TrackedOutage outage = alert.alertType().equals(ResponseCoverage.DEAD) ? latest.get(alert.node()) : null;
         return outage != null
                 && outage.responses.stream()
-                        .anyMatch(one -> one.id().startsWith(OutageResponse.idOfAck("")) && one.shown() != null
+                        .anyMatch(one -> one.id().startsWith(OutageResponse.idOfAck(""))
+                                && one.shown() != null
                                 && ResponseCoverage.server(ResponseCoverage.SILENT, alert.node(), Severity.INFO)
                                         .orWorse()
                                         .anyMatch(one.shown()::contains));

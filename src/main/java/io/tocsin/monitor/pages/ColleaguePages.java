@@ -1,32 +1,32 @@
 package io.tocsin.monitor.pages;
 
+import io.tocsin.bus.Failure;
 import io.tocsin.model.Alert;
-import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.model.AlertKey;
-import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.model.Cause;
-import java.util.stream.Collectors;
-import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.model.DidYouMean;
-import java.time.Instant;
 import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
+import io.tocsin.model.PageAlert;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Standing;
+import io.tocsin.model.Text;
+import io.tocsin.monitor.evidence.AlertEvidence;
+import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.registry.AlertFollower;
+import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.monitor.responses.CommandResult;
+import io.tocsin.monitor.settle.SettleLoop;
+import io.tocsin.oncall.DefaultRoute;
+import io.tocsin.oncall.Recipients;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import io.tocsin.model.PageAlert;
-import io.tocsin.oncall.Recipients;
 import java.util.Set;
-import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
 import java.util.function.Supplier;
-import io.tocsin.model.Text;
-import io.tocsin.bus.Failure;
-import io.tocsin.monitor.evidence.AlertEvidence;
-import io.tocsin.monitor.port.Command;
-import io.tocsin.monitor.responses.CommandResult;
-import io.tocsin.monitor.settle.SettleLoop;
-import io.vertx.core.json.JsonObject;
+import java.util.stream.Collectors;
 
 /**
  * Opens an alert for each page of a colleague. As with the alert of a webhook, its finding rests on no rule or reading, and is restored
@@ -60,7 +60,8 @@ public final class ColleaguePages implements AlertFollower {
         stored.stream()
                 .map(Life::alert)
                 .filter(PageAlert::is)
-                .forEach(page -> assume(page.key(), PageAlert.target(page), PageAlert.text(page), PageAlert.author(page)));
+                .forEach(page ->
+                        assume(page.key(), PageAlert.target(page), PageAlert.text(page), PageAlert.author(page)));
     }
 
     /** Opens the alert of a page, or finds the one that it repeats. The result is described at {@link Command.Page}. */
@@ -76,7 +77,8 @@ public final class ColleaguePages implements AlertFollower {
         }
         List<Alert> unanswered = unansweredOf(page.by());
         for (Alert earlier : unanswered) {
-            if (PageAlert.target(earlier).equals(page.to()) && PageAlert.text(earlier).equals(page.message())) {
+            if (PageAlert.target(earlier).equals(page.to())
+                    && PageAlert.text(earlier).equals(page.message())) {
                 return accepted(earlier, true, now);
             }
         }
@@ -93,7 +95,8 @@ public final class ColleaguePages implements AlertFollower {
 
     private void assume(AlertKey key, String target, String text, String author) {
         open.add(key);
-        evidence.assume(new Standing(PageAlert.finding(key.subject(), target, text, author), PageAlert.RULE, List.of(), 0));
+        evidence.assume(
+                new Standing(PageAlert.finding(key.subject(), target, text, author), PageAlert.RULE, List.of(), 0));
     }
 
     /** The rotas and people. A site that keeps its rota at another service has a receiver in the place of the default one. */
@@ -113,7 +116,8 @@ public final class ColleaguePages implements AlertFollower {
                 .map(alerts::life)
                 .filter(Objects::nonNull)
                 .map(Life::alert)
-                .filter(page -> PageAlert.author(page).equals(author) && !page.acknowledged() && page.suppression() == null)
+                .filter(page ->
+                        PageAlert.author(page).equals(author) && !page.acknowledged() && page.suppression() == null)
                 .toList();
     }
 
@@ -122,11 +126,15 @@ public final class ColleaguePages implements AlertFollower {
                 ? "; none is configured, see ./tocsin help guides/on-call"
                 : DidYouMean.hintWithAll(name, names);
         return new CommandResult(
-                null, null, Failure.NOT_FOUND, "nobody was paged: there is no rota or person " + Text.quoted(name, 80) + hint);
+                null,
+                null,
+                Failure.NOT_FOUND,
+                "nobody was paged: there is no rota or person " + Text.quoted(name, 80) + hint);
     }
 
     private static CommandResult refused(String reached) {
-        return CommandResult.refused("nobody was paged: " + reached + ", which is the limit; resolve one of them first");
+        return CommandResult.refused(
+                "nobody was paged: " + reached + ", which is the limit; resolve one of them first");
     }
 
     private CommandResult accepted(Alert page, boolean repeated, Instant now) {
@@ -150,7 +158,9 @@ public final class ColleaguePages implements AlertFollower {
         if (!failing.isEmpty()) {
             return failing.stream().map(known::whyUnreachable).collect(Collectors.joining("; "));
         }
-        return known.schedules().containsKey(to) ? "no one is on call in " + to : to + " has no contact method that works";
+        return known.schedules().containsKey(to)
+                ? "no one is on call in " + to
+                : to + " has no contact method that works";
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.WebhookAlert;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Route;
+import io.tocsin.model.WebhookAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -136,9 +136,8 @@ public final class MessageGroups {
         Duration within = route.grouping();
         Instant now = one.createdAt();
         String present = WebhookAlert.group(one.alert(), route.group());
-        String group = present.isEmpty()
-                ? ""
-                : groups.computeIfAbsent(List.of(one.receiver(), one.alertId()), any -> present);
+        String group =
+                present.isEmpty() ? "" : groups.computeIfAbsent(List.of(one.receiver(), one.alertId()), any -> present);
         List<String> key = key(one, group);
         announced
                 .computeIfAbsent(key, any -> new Announced(within, new HashSet<>()))

@@ -1,6 +1,5 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.WebhookAlert;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertPhase;
@@ -12,6 +11,7 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.model.Route;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
+import io.tocsin.model.WebhookAlert;
 import io.tocsin.store.outbox.DeliveryPlan;
 import java.time.Duration;
 import java.time.Instant;
@@ -158,7 +158,9 @@ public final class SharedIncidents {
         // at a receiver of its own, the incident can be acknowledged while it goes on elsewhere
         List<Object> key = List.of(
                 alert.alertType(),
-                routes.stream().map(route -> route.receiver() + WebhookAlert.group(alert, route.group())).collect(Collectors.toSet()));
+                routes.stream()
+                        .map(route -> route.receiver() + WebhookAlert.group(alert, route.group()))
+                        .collect(Collectors.toSet()));
         Latest last = latest.get(key);
         Members group = last == null ? null : members.get(last.incident);
         if (group != null

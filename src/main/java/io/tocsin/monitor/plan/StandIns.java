@@ -104,8 +104,8 @@ public final class StandIns {
             moveUp(audience, before);
         } else if (!missed && life.tracking().paging().passedOver().contains(present)) {
             // a contact method that works again is no hand-over: nothing says that its person is awake
- moveUp(audience, before);
- moveUp(audience, present);
+            moveUp(audience, before);
+            moveUp(audience, present);
         } else if (!missed) {
             Instant due = withdraw(before, before + " is no longer on call");
             String detail = present + " is on call now, in place of " + before;

@@ -1,8 +1,8 @@
 package io.tocsin.monitor.port;
 
-import io.tocsin.model.Head;
 import io.tocsin.bus.SilenceJson;
 import io.tocsin.membership.Feature;
+import io.tocsin.model.Head;
 import io.tocsin.model.Limit;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.WebhookMessage;
@@ -169,7 +169,8 @@ public sealed interface Command {
 
         @Override
         public JsonObject json() {
-            return encode("withdraw_ack", "alert_id", alertId, "requested_by", by, "message", message, "given_by", givenBy);
+            return encode(
+                    "withdraw_ack", "alert_id", alertId, "requested_by", by, "message", message, "given_by", givenBy);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.tocsin.monitor.port;
 
-import io.tocsin.model.PageAlert;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.PageAlert;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Text;
 import io.tocsin.silence.AccountScope;
@@ -79,7 +79,8 @@ public final class CommandReader {
             case "ack" -> acknowledgement();
             case "team_ack" -> new Command.AcknowledgeForTeam(acknowledgement());
             case "unack" -> new Command.Unacknowledge(alertId(), name("via"));
-            case "withdraw_ack" -> new Command.Withdraw(alertId(), name("requested_by"), optional("message"), optional("given_by"));
+            case "withdraw_ack" ->
+                new Command.Withdraw(alertId(), name("requested_by"), optional("message"), optional("given_by"));
             case "resolve" -> new Command.Resolve(alertId(), name("resolved_by"), text("answered_at"));
             case "next_person" -> nextPerson(null);
             case "escalate_to" -> nextPerson(name("to"));

@@ -1,12 +1,13 @@
 package io.tocsin.monitor.port;
 
-import io.tocsin.model.WebhookAlert;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Headline;
 import io.tocsin.model.Life;
+import io.tocsin.model.PageAlert;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
+import io.tocsin.model.WebhookAlert;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +54,11 @@ public record NotifiedAlert(
         return new NotifiedAlert(
                 alert.id(),
                 namedAs,
-                String.join("\n", alert.cluster(), alert.alertType(), WebhookAlert.group(alert, groupBy)),
+                String.join(
+                        "\n",
+                        alert.cluster(),
+                        alert.alertType(),
+                        PageAlert.is(alert) ? alert.subject() : WebhookAlert.group(alert, groupBy)),
                 groupWait.compareTo(LEAST_WITHIN) > 0 ? groupWait : LEAST_WITHIN,
                 Text.cut(Headline.of(alert), TITLE),
                 alert.severity(),

@@ -1,17 +1,17 @@
 package io.tocsin.monitor.responses;
 
-import io.tocsin.model.PageAlert;
-import io.tocsin.oncall.Recipients;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Life;
+import io.tocsin.model.PageAlert;
 import io.tocsin.monitor.escalation.AnswerSource;
 import io.tocsin.monitor.evidence.InternalFindings;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.teams.TeamResponses;
+import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.AccountScope;
 import java.util.HashMap;
 import java.util.List;
@@ -63,7 +63,8 @@ public record ScopeCheck(
                 || recipients.people().contains(account)
                         && (account.equals(PageAlert.target(life.alert()))
                                 || recipients.tried(account).stream()
-                                        .anyMatch(contact -> life.tracking().heard().contains(contact.receiver())));
+                                        .anyMatch(contact ->
+                                                life.tracking().heard().contains(contact.receiver())));
     }
 
     /** Checks a command about an alert. An affected team may respond to a cause, as long as that changes only its own part. */

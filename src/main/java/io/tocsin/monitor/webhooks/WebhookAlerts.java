@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Carries out the messages of incoming webhooks. A start sets a finding that no rule has drawn, and an end removes it, so routes,
@@ -229,7 +230,12 @@ public final class WebhookAlerts implements AlertFollower {
     private Standing further(AlertKey further, Map<String, String> labels, String latest) {
         int count = keys.count(further.alertType(), State.COUNTED);
         return WebhookFindings.further(
-                further, labels, keys.worst(further.alertType(), State.COUNTED), MOST_OPEN, (keys.get(further) == null ? "" : "at least ") + count, latest);
+                further,
+                labels,
+                keys.worst(further.alertType(), State.COUNTED),
+                MOST_OPEN,
+                (keys.get(further) == null ? "" : "at least ") + count,
+                latest);
     }
 
     /** Has the alert that counts keys follow when one has left, and ends it with the last. The loop has to settle afterwards. */
@@ -239,7 +245,23 @@ public final class WebhookAlerts implements AlertFollower {
             alerts.command(life, end, now);
         } else if (life != null) {
             evidence.assume(further(further, life.alert().ownLabels(), WebhookFindings.latestOf(life.alert())));
+            if (fallsToUnseenKeys(life.alert())) {
+                settleLoop.settle(Cause.READING, now);
+                Stream.ofNullable(alerts.life(further))
+                        .forEach(fallen -> notifyAgain(fallen, WAVE, "another alert has started", now));
+            }
         }
+    }
+
+    /** An acknowledgement covers later keys of a lower severity only while a more severe one lasts. */
+    private boolean fallsToUnseenKeys(Alert count) {
+        Severity worst = keys.worst(count.alertType(), State.COUNTED);
+        return count.acknowledged()
+                && worst.compareTo(count.severity()) < 0
+                && keys.all(count.alertType()).stream()
+                        .anyMatch(one -> one.state() == State.COUNTED
+                                && one.severity() == worst
+                                && one.receivedAt().isAfter(count.ack().at().plus(WAVE)));
     }
 
     private void forgetCounted(AlertKey further) {

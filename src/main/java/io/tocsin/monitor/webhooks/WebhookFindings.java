@@ -1,10 +1,10 @@
 package io.tocsin.monitor.webhooks;
 
-import io.tocsin.model.Severity;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Rules;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Text;
 import io.tocsin.model.WebhookAlert;
@@ -38,11 +38,14 @@ final class WebhookFindings {
      * @param count how many there are, in words
      * @param latest the message of the latest one
      */
-    static Standing further(AlertKey key, Map<String, String> labels, Severity worst, int listed, String count, String latest) {
+    static Standing further(
+            AlertKey key, Map<String, String> labels, Severity worst, int listed, String count, String latest) {
         String shown = Text.cut(latest, LONGEST_LATEST);
         return standing(about(key, null, labels)
-                .severity(worst, "webhook " + labels.get(WebhookAlert.LABEL) + " has over " + listed + " open alerts: " + count
-                        + " counted but not listed, the latest being \"" + shown + '"')
+                .severity(
+                        worst,
+                        "webhook " + labels.get(WebhookAlert.LABEL) + " has over " + listed + " open alerts: " + count
+                                + " counted but not listed, the latest being \"" + shown + '"')
                 .context(LATEST, shown)
                 .runbook(RUNBOOK + "#further-alerts"));
     }

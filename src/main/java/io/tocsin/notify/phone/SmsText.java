@@ -38,7 +38,9 @@ record SmsText(ZoneId zone, MessageLinks links, boolean takesReplies) {
     /** A notice that has to be cut begins with its title, so that a list of problems cannot hide that a shift begins. */
     static String plain(PlainText text) {
         String whole = plain(text.text());
-        return text.title() != null && whole.endsWith(SmsCoding.CUT) ? plain(text.title() + ".\n" + text.text()) : whole;
+        return text.title() != null && whole.endsWith(SmsCoding.CUT)
+                ? plain(text.title() + ".\n" + text.text())
+                : whole;
     }
 
     /** Its reply is another word than that to an alert, so neither can be taken for the other. */

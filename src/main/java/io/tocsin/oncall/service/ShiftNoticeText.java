@@ -1,6 +1,5 @@
 package io.tocsin.oncall.service;
 
-import java.util.stream.Stream;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Headline;
@@ -25,6 +24,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Words the news about a person's duties. The open problems come first, then the shifts in their order, each on a line. */
 final class ShiftNoticeText {
@@ -63,13 +63,16 @@ final class ShiftNoticeText {
     /** Reads the open alerts if a shift begins. Blocks. */
     String of(News news, History history, List<Silence> silences) {
         // a shift that was announced for later may have been brought forward to now
-        List<Duty> beginning = Stream.concat(news.beginning().stream(), news.gained().stream().filter(this::hasBegun)).toList();
+        List<Duty> beginning = Stream.concat(
+                        news.beginning().stream(), news.gained().stream().filter(this::hasBegun))
+                .toList();
         boolean begins = !beginning.isEmpty();
         List<Silence> silenced = begins ? during(wholeShifts(beginning), silences) : List.of();
         List<String> lines = new ArrayList<>(begins ? situation(history, silenced.size()) : List.of());
         // where an edit has moved the turns, the list of shifts says all
         List<Duty> lost = news.lost().stream()
-                .filter(one -> news.gained().isEmpty() || hasBegun(one) || !reason(one).isEmpty())
+                .filter(one ->
+                        news.gained().isEmpty() || hasBegun(one) || !reason(one).isEmpty())
                 .toList();
         lines.addAll(first(lost, one -> "You are no longer on call " + span(one) + reason(one) + "."));
         lines.addAll(shifts(news));
@@ -106,7 +109,8 @@ final class ShiftNoticeText {
     private String shift(Duty shift, News news, String coming) {
         Duty gained = news.gained().stream().filter(shift::overlaps).findFirst().orElse(null);
         if (gained == null) {
-            return (hasBegun(shift) || news.beginning().contains(shift) ? "You are on call" : coming) + " " + span(shift) + ".";
+            return (hasBegun(shift) || news.beginning().contains(shift) ? "You are on call" : coming) + " "
+                    + span(shift) + ".";
         }
         String start = hasBegun(gained) ? "You are now on call" : hasBegun(shift) ? "You stay on call" : coming;
         return start + " " + span(shift) + reason(gained) + ".";
@@ -117,7 +121,9 @@ final class ShiftNoticeText {
         if (news.gained().isEmpty() && news.beginning().isEmpty()) {
             return "Your shifts have changed";
         }
-        List<Duty> named = news.beginning().isEmpty() || news.gained().stream().anyMatch(this::hasBegun) ? news.gained() : news.beginning();
+        List<Duty> named = news.beginning().isEmpty() || news.gained().stream().anyMatch(this::hasBegun)
+                ? news.gained()
+                : news.beginning();
         if (named.stream().anyMatch(this::hasBegun)) {
             return "You are now on call";
         }
@@ -142,7 +148,8 @@ final class ShiftNoticeText {
     }
 
     private boolean isNext(Duty coming) {
-        return plan.duties().stream().noneMatch(one -> !hasBegun(one) && one.from().isBefore(coming.from()));
+        return plan.duties().stream()
+                .noneMatch(one -> !hasBegun(one) && one.from().isBefore(coming.from()));
     }
 
     private List<Silence> during(List<Duty> duties, List<Silence> silences) {
@@ -191,7 +198,9 @@ final class ShiftNoticeText {
 
     private String alert(Alert alert) {
         return Text.cut(TimeText.in(Headline.of(alert), zone, now), MAX_DETAIL)
-                + (alert.acknowledged() ? " (acknowledged by " + Text.cut(alert.ack().by(), MAX_DETAIL) + ")" : "");
+                + (alert.acknowledged()
+                        ? " (acknowledged by " + Text.cut(alert.ack().by(), MAX_DETAIL) + ")"
+                        : "");
     }
 
     private String silence(Silence silence) {
@@ -242,7 +251,8 @@ final class ShiftNoticeText {
     }
 
     private static <T> List<String> first(List<T> items, int most, long count, Function<T, String> line) {
-        List<String> lines = new ArrayList<>(items.stream().limit(most).map(line).toList());
+        List<String> lines =
+                new ArrayList<>(items.stream().limit(most).map(line).toList());
         if (count > lines.size()) {
             lines.add("And " + (count - lines.size()) + " more.");
         }

@@ -74,7 +74,9 @@ public final class ConfigSchema {
             return key.has(LIST) ? typed("array", "null").set("items", section) : section;
         }
         if (key.type() == ValueType.JSON) {
-            return key.has(LIST) ? typed("object", "array", "null").set("items", typed("object")) : typed("object", "null");
+            return key.has(LIST)
+                    ? typed("object", "array", "null").set("items", typed("object"))
+                    : typed("object", "null");
         }
         if (key.type() == ValueType.MAP || key.type() == ValueType.HEADERS) {
             return typed("object", "null").set("additionalProperties", text());

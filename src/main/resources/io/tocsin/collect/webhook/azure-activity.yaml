@@ -25,3 +25,5 @@ ended_if:
   - {/data/alertContext/properties/currentHealthStatus: Available}
   # of Service Health, where RCA is the review after an incident
   - {/data/alertContext/properties/stage: [Resolved, RCA, Complete, Canceled]}
+# this matters if an entry has an ended_if of its own
+ignored_if: {/data/alertContext/properties/currentHealthStatus: Available}

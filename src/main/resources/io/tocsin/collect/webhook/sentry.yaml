@@ -24,6 +24,12 @@ ended_if:
 # work on a repair is neither a new problem nor its end
 ignored_if:
   /data/activity/type:
+    # these five matter if an entry has an ended_if of its own
+    - status_resolved
+    - status_resolved_in_release
+    - status_resolved_in_commit
+    - status_resolved_by_age
+    - status_ignored
     - appeared_in_pull_request
     - seer_root_cause_started
     - seer_root_cause_completed

@@ -471,7 +471,8 @@ class AddHostsTest {
         assertThat(out(run("remove " + old))).contains("if the page has moved: ./tocsin add NEW-URL");
 
         run("add " + old + "/moved --status 302");
-        assertThat(out(run("add " + old + " --contains socks"))).contains("it fails just now", "redirected to http://status:WEB");
+        assertThat(out(run("add " + old + " --contains socks")))
+                .contains("it fails just now", "redirected to http://status:WEB");
         assertThat(site.config()).doesNotContain("lands_on");
     }
 

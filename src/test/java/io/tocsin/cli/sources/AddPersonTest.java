@@ -488,9 +488,11 @@ class AddPersonTest {
     @Test
     void nothingIsWithdrawnWhileAnotherMemberStillHasTheLeaver() throws Exception {
         bobHasAcknowledged();
-        site.member.answer("/api/v1/members", 200, "{\"members\": [{}, {}], \"differences\": [{\"text\": \"m1 lacks bob\"}]}");
+        site.member.answer(
+                "/api/v1/members", 200, "{\"members\": [{}, {}], \"differences\": [{\"text\": \"m1 lacks bob\"}]}");
 
-        assertThat(run("remove --person bob", 1)).contains("./tocsin unack a-1\n", "./tocsin unack d-1 --given-by bob\n");
+        assertThat(run("remove --person bob", 1))
+                .contains("./tocsin unack a-1\n", "./tocsin unack d-1 --given-by bob\n");
         assertThat(site.member.requests).noneMatch(one -> one.contains("unack"));
     }
 

@@ -465,7 +465,8 @@ class PageProbeTest {
     void textThatYamlTakesForACommentWarns(String key) throws Exception {
         probe("/", key + ": #1045 Access denied\n      ");
 
-        assertThat(ConfigLoader.load(folder.resolve("tocsin.yaml"), Map.of(), Map.of(), Overrides.NONE).warnings())
+        assertThat(ConfigLoader.load(folder.resolve("tocsin.yaml"), Map.of(), Map.of(), Overrides.NONE)
+                        .warnings())
                 .anyMatch(one -> one.toString().contains(key + ": has no value, so it checks nothing"));
     }
 
@@ -475,7 +476,9 @@ class PageProbeTest {
 
         ProbeResult elsewhere = check("lands_on: [shop, '::1']");
         assertThat(elsewhere.error()).isNull();
-        assertThat(elsewhere.details()).containsEntry("unexpected_host", "127.0.0.1").containsEntry("expected_host", "shop or ::1");
+        assertThat(elsewhere.details())
+                .containsEntry("unexpected_host", "127.0.0.1")
+                .containsEntry("expected_host", "shop or ::1");
         assertThat(check("lands_on: 127.0.0.1").details()).doesNotContainKey("unexpected_host");
         assertThat(check("status: 200").details()).doesNotContainKey("unexpected_host");
         for (String wrong : List.of("https://shop/", "shop:443")) {
@@ -490,7 +493,8 @@ class PageProbeTest {
         PageMemory.Lease all = memory.reserve(vertx, 4 * LIMIT).await();
         memory.reserve(vertx, 1);
         ProbeSettings settings = probe("/", "body: socks");
-        Probe probe = new HttpProbe(vertx, new Connector(vertx), (ProbeSettings.Http) settings.target(), settings.timeout(), memory);
+        Probe probe = new HttpProbe(
+                vertx, new Connector(vertx), (ProbeSettings.Http) settings.target(), settings.timeout(), memory);
 
         Future<ProbeResult> result = probe.check();
         assertThat(probe.isQueued()).isTrue();

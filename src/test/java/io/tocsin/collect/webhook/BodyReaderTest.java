@@ -76,10 +76,13 @@ class BodyReaderTest {
     private void assertEachIs(String expected, String preset, String values, String body) throws Exception {
         IncomingWebhook webhook = webhook("{preset: " + preset + "}");
         for (String value : values.split(", ")) {
-            Meaning meaning = BodyReader.read(webhook, body.replace("VALUE", value).getBytes(UTF_8), UnaryOperator.identity());
+            Meaning meaning =
+                    BodyReader.read(webhook, body.replace("VALUE", value).getBytes(UTF_8), UnaryOperator.identity());
             String found = "nothing";
             if (meaning instanceof Meaning.Change change) {
-                found = change.message().kind() == Kind.END ? "end" : change.message().content().severity().wire();
+                found = change.message().kind() == Kind.END
+                        ? "end"
+                        : change.message().content().severity().wire();
             }
             assertThat(found).as(value).isEqualTo(expected);
         }
@@ -103,7 +106,8 @@ class BodyReaderTest {
             sentry     | critical    | end      | resolved, archived, ignored
             sentry     | critical    | nothing  | created, assigned, unresolved, updated, deleted, completed, root_cause_started, pr_created
             """)
-    void presetKnowsEachStateOfItsService(String preset, String inSample, String expected, String values) throws Exception {
+    void presetKnowsEachStateOfItsService(String preset, String inSample, String expected, String values)
+            throws Exception {
         assertEachIs(expected, preset, values, sample(preset + "-start").replace(inSample, "VALUE"));
     }
 
@@ -132,8 +136,8 @@ class BodyReaderTest {
             critical | Active   | stage               | VALUE     | Active, Planned, InProgress, Rescheduled, a new one
             critical | VALUE    | eventCategory       | Policy    | Started, Succeeded, Failed, Active
             """)
-    void azureActivityPresetKnowsEachHealthAndStage(String expected, String status, String property, String value, String values)
-            throws Exception {
+    void azureActivityPresetKnowsEachHealthAndStage(
+            String expected, String status, String property, String value, String values) throws Exception {
         assertEachIs(expected, "azure-activity", values, """
                 {"data": {"essentials": {"alertId": "1", "monitorCondition": "Fired"},
                           "alertContext": {"status": "%s", "properties": {"%s": "%s"}}}}""".formatted(status, property, value));
@@ -148,7 +152,8 @@ class BodyReaderTest {
             sentry         | project shop              | /rules/details/12/           | Payment errors
             """)
     void presetGivesThePlaceALinkAndAGroup(String preset, String text, String link, String group) throws Exception {
-        WebhookMessage.Content start = message("{preset: " + preset + "}", sample(preset + "-start")).content();
+        WebhookMessage.Content start =
+                message("{preset: " + preset + "}", sample(preset + "-start")).content();
 
         assertThat(start.message()).contains(text);
         assertThat(start.link()).contains(link);
@@ -158,15 +163,20 @@ class BodyReaderTest {
     @Test
     void onlyAContributorChangesTheKeyOfAnAlarm() throws Exception {
         String arn = "arn:aws-cn:cloudwatch:cn-north-1:1:alarm:a&b";
-        String body = "{\"Message\": {\"AlarmArn\": \"" + arn + "\", \"AlarmName\": \"a&b\", \"NewStateValue\": \"ALARM\"%s}}";
+        String body = "{\"Message\": {\"AlarmArn\": \"" + arn
+                + "\", \"AlarmName\": \"a&b\", \"NewStateValue\": \"ALARM\"%s}}";
         WebhookMessage one = message(
-                "{preset: cloudwatch}", body.formatted(", \"AlarmContributorId\": \"7\", \"AlarmContributorAttributes\": {\"Queue\": \"mail\"}"));
+                "{preset: cloudwatch}",
+                body.formatted(
+                        ", \"AlarmContributorId\": \"7\", \"AlarmContributorAttributes\": {\"Queue\": \"mail\"}"));
 
         assertThat(message("{preset: cloudwatch}", body.formatted("")).key()).isEqualTo(arn);
         assertThat(one.key()).isEqualTo(arn + " 7");
         assertThat(one.content().message()).isEqualTo("a&b: Queue=mail; region cn-north-1");
         assertThat(one.content().group()).isEqualTo("a&b");
-        assertThat(one.content().link()).startsWith("https://console.amazonaws.cn/").endsWith("/a%26b");
+        assertThat(one.content().link())
+                .startsWith("https://console.amazonaws.cn/")
+                .endsWith("/a%26b");
     }
 
     @Test
@@ -174,7 +184,9 @@ class BodyReaderTest {
         String body = """
                 {"id": 1, "long": "%s", "empty": [], "dimensions": [{"name": "disk", "value": "C"}, {}, "b"]}""".formatted("x".repeat(9000));
 
-        assertThat(message("{key: /id, message: /title, details: [/none, /long, /empty, 'at {/dimensions}']}", body).content().message())
+        assertThat(message("{key: /id, message: /title, details: [/none, /long, /empty, 'at {/dimensions}']}", body)
+                        .content()
+                        .message())
                 .startsWith("w reports 1: xxx")
                 .endsWith("…; at disk=C, b")
                 .hasSizeBetween(1900, 2000);
@@ -182,20 +194,26 @@ class BodyReaderTest {
 
     @Test
     void ownMessageGetsNoDetailsOfThePreset() throws Exception {
-        assertThat(message("{preset: google, message: /incident/condition_name}", sample("google-start")).content().message())
+        assertThat(message("{preset: google, message: /incident/condition_name}", sample("google-start"))
+                        .content()
+                        .message())
                 .isEqualTo("Disk above 90 %");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"{}", "[]", "[{}]"})
     void emptyConditionEndsNothing(String condition) throws Exception {
-        assertThat(message("{key: /id, ended_if: " + condition + "}", "{\"id\": 1}").kind()).isEqualTo(Kind.START);
+        assertThat(message("{key: /id, ended_if: " + condition + "}", "{\"id\": 1}")
+                        .kind())
+                .isEqualTo(Kind.START);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"eusc-de-east-1.amazonaws.eu", "cn-northwest-1.amazonaws.com.cn", "us-gov-west-1.amazonaws.com"})
+    @ValueSource(
+            strings = {"eusc-de-east-1.amazonaws.eu", "cn-northwest-1.amazonaws.com.cn", "us-gov-west-1.amazonaws.com"})
     void eachPartitionOfAwsCanSubscribe(String host) throws Exception {
-        assertThat(read(OWN, sample("sns-subscription").replace("eu-central-1.amazonaws.com", host))).isInstanceOf(Meaning.Subscription.class);
+        assertThat(read(OWN, sample("sns-subscription").replace("eu-central-1.amazonaws.com", host)))
+                .isInstanceOf(Meaning.Subscription.class);
     }
 
     @Test

@@ -1,19 +1,19 @@
 package io.tocsin.collect.webhook;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import io.tocsin.model.WebhookMessage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.Failure;
+import io.tocsin.model.WebhookMessage;
 import io.tocsin.model.WebhookMessage.Kind;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of messages that their owner cannot take yet. */
@@ -86,10 +86,21 @@ class MessageQueueTest {
     }
 
     @Test
+    void endWithoutATimeIsNotDeliveredLate() {
+        send(Kind.END, "a");
+        pass(31);
+        refusal = null;
+        pass(2);
+
+        assertThat(taken).isEmpty();
+        assertThat(dropped).containsExactly("no monitor has taken it within 30s");
+    }
+
+    @Test
     void messageThatWaitsInVainIsReported() {
         send(Kind.START, "a");
         pass(60);
-        send(Kind.END, "a");
+        queue.send(new WebhookMessage("w", Map.of(), Kind.END, "a", Instant.EPOCH, null));
         pass(MessageQueue.KEEP_FOR.toSeconds() - 60);
         queue.close();
 

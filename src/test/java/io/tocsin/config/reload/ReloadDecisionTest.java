@@ -1,6 +1,5 @@
 package io.tocsin.config.reload;
 
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.config.reload.ReloadDecision.Routing;
@@ -12,6 +11,7 @@ import io.tocsin.oncall.Recipients;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,8 +63,10 @@ class ReloadDecisionTest {
             Routing after = new Routing(edited, before.receivers());
 
             assertThat(ReloadDecision.of(before, after, CRITICAL, false).warnings())
-                    .containsExactly("site/step.drl:3 names biling, which is not a receiver, rota or person; nothing is sent there");
-            assertThat(ReloadDecision.of(after, after, CRITICAL, false).warnings()).isEmpty();
+                    .containsExactly(
+                            "site/step.drl:3 names biling, which is not a receiver, rota or person; nothing is sent there");
+            assertThat(ReloadDecision.of(after, after, CRITICAL, false).warnings())
+                    .isEmpty();
         }
     }
 

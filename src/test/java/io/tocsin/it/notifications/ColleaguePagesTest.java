@@ -1,18 +1,8 @@
 package io.tocsin.it.notifications;
 
-import java.util.ArrayList;
-import java.util.function.BiFunction;
-import java.time.Duration;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.Base64;
-import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
 import io.tocsin.Slow;
 import io.tocsin.api.access.AccountChanges;
 import io.tocsin.bench.process.MemberClient.Answer;
@@ -30,10 +20,20 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -87,7 +87,10 @@ class ColleaguePagesTest {
 
     private LocalAppliance member(String name) throws IOException {
         Path rules = EditedRules.only(
-                        folder.resolve(name).resolve("rules"), "routing/log", "routing/pagerduty", "escalation/ladder_critical")
+                        folder.resolve(name).resolve("rules"),
+                        "routing/log",
+                        "routing/pagerduty",
+                        "escalation/ladder_critical")
                 .folder();
         Files.writeString(rules.resolve("own.drl"), RULES);
         members.add(new LocalAppliance(folder.resolve(name), rules).config(config()));
@@ -109,7 +112,10 @@ class ColleaguePagesTest {
     }
 
     private List<String> titles(String topic) {
-        return ntfy.messages(topic).stream().map(Message::title).map(ColleaguePagesTest::decoded).toList();
+        return ntfy.messages(topic).stream()
+                .map(Message::title)
+                .map(ColleaguePagesTest::decoded)
+                .toList();
     }
 
     /** A header with more than ASCII is sent as the encoded words of RFC 2047. */
@@ -127,7 +133,9 @@ class ColleaguePagesTest {
     void pageGoesToItsPersonAloneEscalatesAndOutlastsCrashAndReloadUntilItIsResolved() throws Exception {
         LocalAppliance tocsin = member("one").withClock(time.clock()).start();
         PackagedJar.Result sent = tocsin.run("page", "bob", "The shop is down", "--by", "sam");
-        assertThat(sent.out()).as(sent.all()).contains("paging bob with alert", "sent to bob-phone", "nobody has responded yet");
+        assertThat(sent.out())
+                .as(sent.all())
+                .contains("paging bob with alert", "sent to bob-phone", "nobody has responded yet");
         assertThat(sent.code()).isZero();
         assertThat(titles("bob")).containsExactly("The shop is down (paged by sam)");
         assertThat(titles("ann")).isEmpty();
@@ -142,11 +150,13 @@ class ColleaguePagesTest {
 
         String id = again.getString("alert_id");
         tocsin.run("ack", id, "--by", "ann");
-        assertThat(tocsin.http().get(PAGES + "/" + id).body()).contains("\"acknowledged_by\":\"ann\"", "ann-phone", "bob-phone");
+        assertThat(tocsin.http().get(PAGES + "/" + id).body())
+                .contains("\"acknowledged_by\":\"ann\"", "ann-phone", "bob-phone");
         assertThat(tocsin.run("resolve", id, "--by", "ann").code()).isZero();
         awaitTitle("bob", "Closed", Duration.ofMinutes(1));
         assertThat(titles("bob")).allMatch(title -> title.endsWith("The shop is down (paged by sam)"));
-        assertThat(tocsin.http().alerts("&alert_type=manual_page&state=firing,acknowledged")).isEmpty();
+        assertThat(tocsin.http().alerts("&alert_type=manual_page&state=firing,acknowledged"))
+                .isEmpty();
         assertThat(titles("default")).isEmpty();
     }
 
@@ -156,11 +166,14 @@ class ColleaguePagesTest {
                 maintenance:
                   work: {matchers: [alertname=manual_page], from: "00:00", until: "24:00"}
                 """);
-        Files.writeString(folder.resolve("one/rules/routing/routes.csv"), "labels,receivers,escalate\ncluster=default,nobody,never\n");
+        Files.writeString(
+                folder.resolve("one/rules/routing/routes.csv"),
+                "labels,receivers,escalate\ncluster=default,nobody,never\n");
         Files.writeString(folder.resolve("one/rules/exceptions.csv"), "alert,becomes\nmanual_page,off\n");
         HttpCaller http = tocsin.start().http();
         http.telemetry(bad("switch", "sw1"));
-        assertThat(tocsin.run("silence", "add", "paged_by=sam", "--for", "1h").code()).isZero();
+        assertThat(tocsin.run("silence", "add", "paged_by=sam", "--for", "1h").code())
+                .isZero();
 
         String id = paged(http, "oncall", TEXT);
         await().until(() -> titles("ann").contains(TITLE));
@@ -169,7 +182,8 @@ class ColleaguePagesTest {
 
         tocsin.run("silence", "add", "subject=" + http.alert(id).getString("subject"), "--for", "1h", "--by", "ann");
         await().until(() -> "ann".equals(http.get(PAGES + "/" + id).json().getString("silenced_by")));
-        assertThat(http.alert(paged(http, "oncall", TEXT)).getValue("suppression")).isNull();
+        assertThat(http.alert(paged(http, "oncall", TEXT)).getValue("suppression"))
+                .isNull();
     }
 
     @Test
@@ -187,9 +201,15 @@ class ColleaguePagesTest {
         assertThat(titles("bob")).containsExactly("x".repeat(59) + "… (paged by sam)");
         assertThat(ntfy.messages("bob").get(0).body()).containsIgnoringCase("x".repeat(500));
 
-        assertThat(IntStream.range(0, 40).parallel().mapToObj(i -> paged(http, "oncall", "text " + i % 8)).distinct()).hasSize(8);
+        assertThat(IntStream.range(0, 40)
+                        .parallel()
+                        .mapToObj(i -> paged(http, "oncall", "text " + i % 8))
+                        .distinct())
+                .hasSize(8);
         assertThat(page(http, "oncall", TEXT).body()).contains("sam has 10 unanswered pages");
-        assertThat(http.post(PAGES, JsonObject.of("to", "bob", "message", TEXT, "requested_by", "tom")).status()).isEqualTo(200);
+        assertThat(http.post(PAGES, JsonObject.of("to", "bob", "message", TEXT, "requested_by", "tom"))
+                        .status())
+                .isEqualTo(200);
         tocsin.run("ack", first);
         assertThat(paged(http, "oncall", "<b>1234567 bytes</b> *lost*")).isNotEqualTo(first);
     }
@@ -212,7 +232,8 @@ class ColleaguePagesTest {
     void personWhoIsAwayIsPagedByName() throws Exception {
         LocalAppliance tocsin = member("one").withClock(time.clock()).start();
         String until = time.clock().instant().plus(Duration.ofDays(1)).toString();
-        tocsin.http().post("/api/v1/oncall/absences", JsonObject.of("person", "bob", "until", until, "created_by", "bob"));
+        tocsin.http()
+                .post("/api/v1/oncall/absences", JsonObject.of("person", "bob", "until", until, "created_by", "bob"));
         await().until(() -> page(tocsin.http(), "bob", TEXT).json().getBoolean("away"));
 
         assertThat(tocsin.run("page", "bob", "Only you know this").all()).contains("bob is away", "sent to bob-phone");
@@ -222,8 +243,10 @@ class ColleaguePagesTest {
     @Test
     void pageHasTheTitleInAStorm() throws Exception {
         LocalAppliance tocsin = member("one").withClock(time.clock());
-        Files.writeString(folder.resolve("one/rules/routing/routes.csv"), "labels,receivers,group_wait\nalertname=disk,ann,0s\n");
-        JsonArray storm = new JsonArray(IntStream.range(0, 300).mapToObj(i -> bad("disk", "n" + i)).toList());
+        Files.writeString(
+                folder.resolve("one/rules/routing/routes.csv"), "labels,receivers,group_wait\nalertname=disk,ann,0s\n");
+        JsonArray storm = new JsonArray(
+                IntStream.range(0, 300).mapToObj(i -> bad("disk", "n" + i)).toList());
         tocsin.start().http().post("/api/v1/telemetry", "application/json", storm.encode());
         paged(tocsin.http(), "oncall", TEXT);
 
@@ -235,7 +258,8 @@ class ColleaguePagesTest {
         LocalAppliance tocsin = member("one").set("store.degraded_after=1s").start();
         paged(tocsin.http(), "bob", TEXT);
         try (StoreLock lock = StoreLock.on(tocsin.data().resolve("tocsin.db"))) {
-            assertThat(tocsin.run("page", "oncall", TEXT).all()).contains("the database is unavailable", "sent to ann-phone");
+            assertThat(tocsin.run("page", "oncall", TEXT).all())
+                    .contains("the database is unavailable", "sent to ann-phone");
             lock.release();
         }
     }
@@ -243,18 +267,22 @@ class ColleaguePagesTest {
     @Test
     void matchersLetAnybodyPageAndOnlyTheAuthorAndThePagedRespond() throws Exception {
         Path file = folder.resolve("tokens");
-        Map<String, String> tokens = new HashMap<>(Map.of("guest", AccountChanges.createToken(file, "guest", "viewer", null)));
+        Map<String, String> tokens =
+                new HashMap<>(Map.of("guest", AccountChanges.createToken(file, "guest", "viewer", null)));
         for (String name : List.of("sue", "ann", "Ann", "bob")) {
             tokens.put(name, AccountChanges.createToken(file, name, "responder", null, "team=" + name));
         }
-        LocalAppliance tocsin = member("one").set("accounts.tokens_file=" + file).start();
+        LocalAppliance tocsin =
+                member("one").set("accounts.tokens_file=" + file).start();
         Function<String, HttpCaller> as = name -> new HttpCaller(tocsin.url(), tokens.get(name));
         assertThat(page(as.apply("guest"), "oncall", TEXT).status()).isEqualTo(403);
         String id = paged(as.apply("sue"), "oncall", TEXT);
         assertThat(as.apply("guest").alert(id).getString("message")).endsWith("(paged by sue)");
 
         BiFunction<String, String, Integer> respond = (name, how) -> as.apply(name)
-                .post("/api/v1/alerts/" + id + "/" + how, how.equals("escalate") ? JsonObject.of("to", "bob") : new JsonObject())
+                .post(
+                        "/api/v1/alerts/" + id + "/" + how,
+                        how.equals("escalate") ? JsonObject.of("to", "bob") : new JsonObject())
                 .status();
         assertThat(respond.apply("bob", "ack")).isEqualTo(403);
         assertThat(respond.apply("Ann", "resolve")).isEqualTo(403);
@@ -275,25 +303,36 @@ class ColleaguePagesTest {
                     .clustered(both.get(1 - i).busPort())
                     .set("hazelcast.cluster_name=pages-" + both.get(0).busPort())
                     .set("collect.host.node=m" + i)
-                    .set("store.url=postgresql://" + PostgresServer.USER + ":any@127.0.0.1:" + database.port() + "/" + database.database())
+                    .set("store.url=postgresql://" + PostgresServer.USER + ":any@127.0.0.1:" + database.port() + "/"
+                            + database.database())
                     .start();
         }
-        await().until(() -> both.stream().allMatch(one -> one.run("status").out().contains("2 ready")));
-        await().until(() -> both.stream().allMatch(one -> page(one.http(), "oncall", TEXT).status() == 200));
+        await().until(() ->
+                both.stream().allMatch(one -> one.run("status").out().contains("2 ready")));
+        await().until(() ->
+                both.stream().allMatch(one -> page(one.http(), "oncall", TEXT).status() == 200));
         String id = paged(both.get(0).http(), "oncall", TEXT);
 
         try (Connection connection = PostgresServer.connect(database);
                 Statement sql = connection.createStatement()) {
             sql.executeUpdate("UPDATE holder SET schema_version = 31");
-            await().until(() -> both.stream().allMatch(one -> page(one.http(), "oncall", TEXT).body().contains("paging a rota or person")));
+            await().until(() -> both.stream()
+                    .allMatch(one -> page(one.http(), "oncall", TEXT).body().contains("paging a rota or person")));
             sql.executeUpdate("UPDATE holder SET schema_version = 99");
         }
-        String owner = both.get(0).http().get("/api/v1/clusters").array().getJsonObject(0).getString("owner");
+        String owner = both.get(0)
+                .http()
+                .get("/api/v1/clusters")
+                .array()
+                .getJsonObject(0)
+                .getString("owner");
         int gone = owner.endsWith(":" + both.get(0).busPort()) ? 0 : 1;
         both.get(gone).stop();
         HttpCaller left = both.get(1 - gone).http();
 
-        assertThat(await().until(() -> page(left, "oncall", TEXT), answer -> answer.status() == 200).body()).contains(id);
+        assertThat(await().until(() -> page(left, "oncall", TEXT), answer -> answer.status() == 200)
+                        .body())
+                .contains(id);
         assertThat(left.alerts("&alert_type=manual_page&state=firing,resolved")).hasSize(1);
     }
 }

@@ -107,19 +107,22 @@ class ShiftNoticesTest {
         tocsin.close();
 
         start(true, text -> text.replace("[ann, bob]", "[bob]").replaceFirst(" +ann: .*\n", ""));
-        assertThat(messages(2).get(1)).startsWith("+436602222222 Tocsin: No open problems, no silences.\nYou are now on call for oncall");
+        assertThat(messages(2).get(1))
+                .startsWith("+436602222222 Tocsin: No open problems, no silences.\nYou are now on call for oncall");
     }
 
     @Test
     void smsThatIsFullOfProblemsStillSaysWhenTheShiftBegins() throws Exception {
         start(true);
         for (int i = 0; i < 12; i++) {
-            http.telemetry(JsonObject.of("type", "component_health", "node", "database-" + i, "component", "db", "status", "unhealthy"));
+            http.telemetry(JsonObject.of(
+                    "type", "component_health", "node", "database-" + i, "component", "db", "status", "unhealthy"));
         }
         clock.advance(Duration.ofMinutes(30));
 
         assertThat(messages(1).get(0))
-                .startsWith("+436602222222 Tocsin: Your next shift: Mon 9 Mar 09:00 CET.\n12 open problems (12 critical)");
+                .startsWith(
+                        "+436602222222 Tocsin: Your next shift: Mon 9 Mar 09:00 CET.\n12 open problems (12 critical)");
     }
 
     @Test
@@ -136,8 +139,7 @@ class ShiftNoticesTest {
 
         start(true);
         clock.advance(Duration.ofMinutes(30));
-        assertThat(messages(1))
-                .containsExactly("""
+        assertThat(messages(1)).containsExactly("""
                         +436602222222 Tocsin: 1 open problem (1 critical), 1 silence.
                         - n1: db is unhealthy
                         You are on call for oncall from Mon 9 Mar 09:00 CET until Thu 12 Mar 12:00.
@@ -147,9 +149,7 @@ class ShiftNoticesTest {
 
         start(true);
         annTakesOver("2026-03-10T11:00:00Z", "2026-03-10T17:00:00Z");
-        assertThat(messages(2))
-                .hasSize(2)
-                .last().asString().startsWith("""
+        assertThat(messages(2)).hasSize(2).last().asString().startsWith("""
                         +436602222222 Tocsin: Your shifts have changed.
                         You are no longer on call for oncall from Tue 10 Mar 12:00 CET until Tue 10 Mar 18:00 (override by ann).
                         Your next shift is for oncall from Mon 9 Mar 09:00 CET until Tue 10 Mar 12:00.

@@ -469,7 +469,8 @@ class TestPagesTest {
         start("{receivers: [bob-phone]}", "tue 09:00");
         eventually(() -> assertThat(ntfy.messages("bob")).isNotEmpty());
         assertThat(ntfy.messages("bob").get(0).body())
-                .startsWith("Your next shift is for oncall from Tue 10 Mar 09:00 UTC until Tue 17 Mar 09:00.\nThen for oncall from Tue 24 Mar")
+                .startsWith(
+                        "Your next shift is for oncall from Tue 10 Mar 09:00 UTC until Tue 17 Mar 09:00.\nThen for oncall from Tue 24 Mar")
                 .doesNotContain("Thu 12 Mar");
     }
 }

@@ -138,7 +138,12 @@ class IncomingWebhooksTest {
 
     private static String ofContributor(String sample, String id) throws IOException {
         JsonObject body = new JsonObject(sample(sample));
-        return body.put("Message", new JsonObject(body.getString("Message")).put("AlarmContributorId", id).encode()).encode();
+        return body.put(
+                        "Message",
+                        new JsonObject(body.getString("Message"))
+                                .put("AlarmContributorId", id)
+                                .encode())
+                .encode();
     }
 
     @Test
@@ -257,7 +262,8 @@ class IncomingWebhooksTest {
     @Test
     @Slow
     void bodyThatComesBeforeItsMonitorHasStartedPagesWithoutBeingRepeated() throws Exception {
-        LocalAppliance tocsin = member("one").set("collect.host.cluster=ops").withSkips().start();
+        LocalAppliance tocsin =
+                member("one").set("collect.host.cluster=ops").withSkips().start();
         String path = pathOf(tocsin, "sentry");
         String body = sample("sentry-start");
         try (StoreLock lock = StoreLock.on(tocsin.data().resolve("tocsin.db"))) {
@@ -327,7 +333,8 @@ class IncomingWebhooksTest {
 
         LocalAppliance restored = member("restored");
         Files.writeString(folder.resolve("restored/tocsin.yaml"), CONFIG.replace("own:", "added.later:"));
-        assertThat(onFiles("restore", "restored").err()).contains("since the backup: added.later, azure, cloudwatch, google, own, sentry;");
+        assertThat(onFiles("restore", "restored").err())
+                .contains("since the backup: added.later, azure, cloudwatch, google, own, sentry;");
         restored.start();
         assertThat(restored.http().alerts("&state=firing"))
                 .extracting(alert -> alert.getString("id"))

@@ -88,7 +88,8 @@ class OverviewCases {
     @Test
     void tileSaysWhereASiteLands() {
         start(NO_HOST);
-        JsonObject details = JsonObject.of("url", "https://shop.test/", "redirected_to", "https://login.test/<b>" + "x".repeat(150));
+        JsonObject details =
+                JsonObject.of("url", "https://shop.test/", "redirected_to", "https://login.test/<b>" + "x".repeat(150));
         send(List.of(JsonObject.of("type", "health_check", "node", "shop", "check_name", "page", "result", "pass")
                 .put("ttl", "1h")
                 .put("details", details)));

@@ -1,7 +1,5 @@
 package io.tocsin.it.web;
 
-import java.time.Instant;
-import java.util.List;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +11,8 @@ import io.tocsin.it.fleet.FleetBrowser;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +35,10 @@ class PageFormCases {
                 receivers: {ann-phone: {type: webhook, preset: ntfy, url: "%s"}}
                 oncall: {people: {ann: {receivers: [ann-phone]}}, rotas: {oncall: {people: [ann]}}}
                 """.formatted(new FakeNtfy(vertx, () -> Instant.EPOCH).url("ann"));
-        Path rules = EditedRules.only(folder.resolve("rules"), "threshold/memory").folder();
-        try (LocalAppliance tocsin = new LocalAppliance(folder, rules).config(config).start();
+        Path rules =
+                EditedRules.only(folder.resolve("rules"), "threshold/memory").folder();
+        try (LocalAppliance tocsin =
+                        new LocalAppliance(folder, rules).config(config).start();
                 Browser.Tab tab = Browser.open(tocsin.url() + "/#/oncall", Browser.Look.PHONE, "sam")) {
             Page page = tab.page();
             page.click("[data-act=open-page]");

@@ -53,7 +53,8 @@ public final class FileLocations {
             Pattern.compile("collect\\.(probes|queries|scrape)\\..+\\.tls\\.(ca|cert|key)");
 
     /** Each incoming webhook has one of these keys. */
-    private static final Pattern WEBHOOK = Pattern.compile("collect\\.webhooks\\.(.{1,256})(?<!\\.labels)\\.(?:preset|key)");
+    private static final Pattern WEBHOOK =
+            Pattern.compile("collect\\.webhooks\\.(.{1,256})(?<!\\.labels)\\.(?:preset|key)");
 
     private final Map<String, LoadedConfig.Value> values;
     private final Path data;
@@ -114,7 +115,12 @@ public final class FileLocations {
 
     /** The names of the incoming webhooks, whose alerts no reading brings up to date after a restore. */
     public List<String> webhooks() {
-        return values.keySet().stream().map(WEBHOOK::matcher).filter(Matcher::matches).map(key -> key.group(1)).distinct().toList();
+        return values.keySet().stream()
+                .map(WEBHOOK::matcher)
+                .filter(Matcher::matches)
+                .map(key -> key.group(1))
+                .distinct()
+                .toList();
     }
 
     StoreSettings store() {

@@ -1,6 +1,5 @@
 package io.tocsin.cli.sources.add;
 
-import java.util.Optional;
 import io.tocsin.cli.output.ShellWord;
 import io.tocsin.cli.sources.add.Outcome.Result;
 import io.tocsin.collect.MappingSettings;
@@ -22,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -122,7 +122,9 @@ final class HostAddition {
     private Optional<String> renaming(Address.Host host, List<ListedTarget> former, List<SamplePage> fresh) {
         List<String> nodes = former.stream().map(ListedTarget::node).distinct().toList();
         boolean isName = !KnownTargets.isThisHost(host.host()) && !host.host().matches("[\\d.]+|.*:.*");
-        if (!isName || nodes.size() != 1 || nodes.get(0).equalsIgnoreCase(host.host())
+        if (!isName
+                || nodes.size() != 1
+                || nodes.get(0).equalsIgnoreCase(host.host())
                 || former.stream().anyMatch(one -> one.host().equalsIgnoreCase(host.host()))) {
             return Optional.empty();
         }
@@ -131,25 +133,31 @@ final class HostAddition {
         List<ScrapeSettings> jobs = settings.sources().scrape().stream()
                 .filter(job -> former.stream().anyMatch(one -> one.job().equals(job.job())))
                 .toList();
-        boolean repeatable = jobs.stream().map(ScrapeSettings::labels).distinct().count() == 1
-                && jobs.stream().allMatch(this::isAsAdded)
-                && fresh.isEmpty()
-                && former.stream().allMatch(one -> one.host().equals(node))
-                && settings.probes().stream().noneMatch(probe -> probe.node().equalsIgnoreCase(node));
+        boolean repeatable =
+                jobs.stream().map(ScrapeSettings::labels).distinct().count() == 1
+                        && jobs.stream().allMatch(this::isAsAdded)
+                        && fresh.isEmpty()
+                        && former.stream().allMatch(one -> one.host().equals(node))
+                        && settings.probes().stream()
+                                .noneMatch(probe -> probe.node().equalsIgnoreCase(node));
         if (!repeatable) {
             return Optional.of(start + ", replace that name in its jobs and probes in " + edit.file());
         }
         List<String> words = new ArrayList<>();
         former.forEach(one -> words.add(new Address.Host(host.host(), one.port()).shown()));
-        new TreeMap<>(jobs.get(0).labels()).forEach((name, value) -> words.add("--label " + ShellWord.of(name + "=" + value)));
+        new TreeMap<>(jobs.get(0).labels())
+                .forEach((name, value) -> words.add("--label " + ShellWord.of(name + "=" + value)));
         // remove exits with 1 if a job remains, which must not keep the machine from being added again
-        return Optional.of(start + ": ./tocsin remove " + ShellWord.of(node) + "; ./tocsin add " + String.join(" ", words));
+        return Optional.of(
+                start + ": ./tocsin remove " + ShellWord.of(node) + "; ./tocsin add " + String.join(" ", words));
     }
 
     /** Whether a job has nothing but hosts, ports and labels, of which none names a node. */
     private boolean isAsAdded(ScrapeSettings job) {
         return isPlain(job)
-                && Set.of(TARGETS, LABELS).containsAll(edit.entries("collect", "scrape", job.job()).keySet())
+                && Set.of(TARGETS, LABELS)
+                        .containsAll(
+                                edit.entries("collect", "scrape", job.job()).keySet())
                 && job.targets().stream().noneMatch(target -> target.contains("/"))
                 && settings.sources().mapping().nodeOf(job.labels()) == null;
     }

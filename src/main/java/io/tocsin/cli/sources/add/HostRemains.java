@@ -1,15 +1,15 @@
 package io.tocsin.cli.sources.add;
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import io.tocsin.model.Head;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.ShellWord;
 import io.tocsin.config.Settings;
+import io.tocsin.model.Head;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** Finds what still knows a host after its targets and probes are gone, and says what to type. It changes nothing. */
 public final class HostRemains {
@@ -77,8 +77,10 @@ public final class HostRemains {
 
     /** A job often says {@code web-1} where a target says {@code web-1.example.org}. */
     private static boolean isOneOf(String node, Set<String> names) {
-        return node != null && names.stream()
-                .anyMatch(name -> name.equalsIgnoreCase(node) || isShortFor(name, node) || isShortFor(node, name));
+        return node != null
+                && names.stream()
+                        .anyMatch(name ->
+                                name.equalsIgnoreCase(node) || isShortFor(name, node) || isShortFor(node, name));
     }
 
     private static boolean isShortFor(String name, String full) {

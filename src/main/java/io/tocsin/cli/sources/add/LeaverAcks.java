@@ -1,12 +1,5 @@
 package io.tocsin.cli.sources.add;
 
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.Set;
-import io.tocsin.model.Text;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tocsin.cli.command.ApiClient;
 import io.tocsin.cli.command.Reply;
@@ -14,6 +7,13 @@ import io.tocsin.cli.output.AlertTable;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.ShellWord;
+import io.tocsin.model.Text;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Lists and withdraws the acknowledgements of a person who is removed, as nobody is at work on those alerts any more. */
 public final class LeaverAcks {
@@ -49,8 +49,9 @@ public final class LeaverAcks {
         try {
             known = read();
         } catch (Exit notAsked) {
-            return List.of("Tocsin could not be asked what " + person + " has acknowledged, which stays quiet; list it with"
-                    + " ./tocsin alerts --state acknowledged, and hand it on with ./tocsin unack ID");
+            return List.of(
+                    "Tocsin could not be asked what " + person + " has acknowledged, which stays quiet; list it with"
+                            + " ./tocsin alerts --state acknowledged, and hand it on with ./tocsin unack ID");
         }
         return known.stream()
                 .map(one -> "has acknowledged " + one.title + (one.forTeam ? " for a team" : ""))
@@ -66,7 +67,8 @@ public final class LeaverAcks {
     public boolean handOn(boolean active, String actor, Reply reply) {
         String obstacle = active ? withdraw(actor, reply) : "the removal is not active on every member yet";
         if (!known.isEmpty()) {
-            reply.warn("What " + person + " has acknowledged stays quiet: " + obstacle + ". Once that has changed, run:");
+            reply.warn(
+                    "What " + person + " has acknowledged stays quiet: " + obstacle + ". Once that has changed, run:");
             known.forEach(one -> reply.warn("  " + one.command()));
         }
         return known.isEmpty();
@@ -82,8 +84,12 @@ public final class LeaverAcks {
             found = known.size();
             for (Given one : List.copyOf(known)) {
                 try {
-                    api.post("/api/v1/alerts/" + ApiClient.encode(one.alertId) + "/unack",
-                            Json.object().put("requested_by", actor).put("given_by", one.by).put("message", person + " has left"));
+                    api.post(
+                            "/api/v1/alerts/" + ApiClient.encode(one.alertId) + "/unack",
+                            Json.object()
+                                    .put("requested_by", actor)
+                                    .put("given_by", one.by)
+                                    .put("message", person + " has left"));
                     known.remove(one);
                 } catch (Exit refusal) {
                     if (refusal.code() != Exit.NEGATIVE) {
@@ -100,7 +106,8 @@ public final class LeaverAcks {
             obstacle = failure.getMessage();
         }
         if (found > known.size()) {
-            reply.note("Withdrew " + Text.counted(found - known.size(), "acknowledgement") + " of " + person + ", so the escalation resumes.");
+            reply.note("Withdrew " + Text.counted(found - known.size(), "acknowledgement") + " of " + person
+                    + ", so the escalation resumes.");
         }
         return obstacle;
     }
@@ -112,7 +119,9 @@ public final class LeaverAcks {
             JsonNode page = api.get(OPEN + (cursor.isEmpty() ? "" : "&cursor=" + ApiClient.encode(cursor)));
             for (JsonNode alert : page.path("alerts")) {
                 given(alert, alert, false).ifPresent(all::add);
-                alert.path("incident").path("team_acks").forEach(ack -> given(alert, ack, true).ifPresent(all::add));
+                alert.path("incident")
+                        .path("team_acks")
+                        .forEach(ack -> given(alert, ack, true).ifPresent(all::add));
             }
             cursor = Json.text(page, "next_cursor");
         } while (!cursor.isEmpty());

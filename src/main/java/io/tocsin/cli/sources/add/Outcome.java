@@ -1,8 +1,8 @@
 package io.tocsin.cli.sources.add;
 
-import java.util.stream.Stream;
 import io.tocsin.model.Wire;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What has become of one host or page. Nothing in it is secret.
@@ -26,7 +26,12 @@ public record Outcome(String name, Result result, String text, Integer alerts, L
     }
 
     Outcome withNotes(List<String> more) {
-        return new Outcome(name, result, text, alerts, Stream.concat(notes.stream(), more.stream()).toList());
+        return new Outcome(
+                name,
+                result,
+                text,
+                alerts,
+                Stream.concat(notes.stream(), more.stream()).toList());
     }
 
     static Outcome failed(Address address, String why, List<String> notes) {

@@ -66,7 +66,11 @@ final class PageAddition {
             }
             return trial.redirectedTo() == null
                     ? passed(page)
-                    : new Visit(true, null, List.of("it redirects, and lands at " + trial.redirectedTo()), trial.host().orElse(null));
+                    : new Visit(
+                            true,
+                            null,
+                            List.of("it redirects, and lands at " + trial.redirectedTo()),
+                            trial.host().orElse(null));
         }
 
         static Visit passed(Address.Page page) {
@@ -210,7 +214,8 @@ final class PageAddition {
         List<String> expected = written.isEmpty() ? List.of(page.host()) : written;
         return visit.landsOn() == null || expected.stream().anyMatch(visit.landsOn()::equalsIgnoreCase)
                 ? List.of()
-                : List.of("it lands on " + visit.landsOn() + "; if that is right, write lands_on: " + visit.landsOn() + " in that probe");
+                : List.of("it lands on " + visit.landsOn() + "; if that is right, write lands_on: " + visit.landsOn()
+                        + " in that probe");
     }
 
     private Outcome known(Address.Page page, ProbeSettings probe, String text) {

@@ -1,7 +1,5 @@
 package io.tocsin.cli.sources.add;
 
-import java.util.Set;
-import java.util.TreeSet;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.sources.add.Outcome.Result;
 import io.tocsin.collect.probe.ProbeSettings;
@@ -14,6 +12,8 @@ import io.tocsin.platform.settings.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Takes hosts, pages and receivers out of the configuration, whether {@code add} or a person has entered them. It contacts no host. */
@@ -53,7 +53,8 @@ public final class Removal {
             }
         }
         if (address instanceof Address.Host host && host.port() == 0) {
-            notes.addAll(removed.isEmpty() && left.isEmpty() ? remains.unconfigured(host.host()) : remains.unknownJobs());
+            notes.addAll(
+                    removed.isEmpty() && left.isEmpty() ? remains.unconfigured(host.host()) : remains.unknownJobs());
             left.addAll(remains.expecting(namesOf(host)));
         }
         notes.addAll(left);
@@ -150,7 +151,8 @@ public final class Removal {
 
     /** Names the keys that a new probe would lack, without their values, which may be secret. */
     private String afterMove(ProbeSettings probe) {
-        Set<String> own = new TreeSet<>(edit.entries(COLLECT, PROBES, probe.name()).keySet());
+        Set<String> own =
+                new TreeSet<>(edit.entries(COLLECT, PROBES, probe.name()).keySet());
         own.removeAll(Set.of("node", "component", "http", "http_file", "lands_on"));
         return "if the page has moved: ./tocsin add NEW-URL"
                 + (own.isEmpty() ? "" : "; this probe also had " + String.join(", ", own));

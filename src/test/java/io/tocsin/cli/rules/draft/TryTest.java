@@ -1,7 +1,5 @@
 package io.tocsin.cli.rules.draft;
 
-import io.tocsin.model.Metric;
-import io.tocsin.model.Window;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Slow;
