@@ -1,5 +1,6 @@
 package io.tocsin.record;
 
+import io.tocsin.model.SystemState;
 import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Metric;
@@ -25,6 +26,15 @@ public record ReadingSelection(Set<String> metrics, Set<String> types) {
     @Limit("metrics that the request for an excerpt names")
     public static final int MAX_METRICS = 200;
 
+    /** The messages that end series or nodes, and with them their alerts. */
+    private static final Set<String> ENDING = Set.of(
+            SeriesEnd.TYPE,
+            SystemState.NODE_GONE,
+            SystemState.SERIES_GONE,
+            SystemState.RESULT_GONE,
+            SystemState.FORMER_NODE,
+            SystemState.NO_OPERATIONS);
+
     /** Copies the sets. */
     public ReadingSelection {
         metrics = Set.copyOf(metrics);
@@ -41,7 +51,9 @@ public record ReadingSelection(Set<String> metrics, Set<String> types) {
         if (one instanceof Reading reading) {
             return types.contains(one.type()) || reading.metric() != null && isNamed(reading.metric());
         }
-        return one instanceof Timing ? needsTimings() : SeriesEnd.isOne(one);
+        return one instanceof Timing
+                ? needsTimings()
+                : one instanceof SystemState state && ENDING.contains(state.snapshotType());
     }
 
     private boolean needsTimings() {

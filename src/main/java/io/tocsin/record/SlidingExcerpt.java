@@ -1,5 +1,8 @@
 package io.tocsin.record;
 
+import io.tocsin.model.SeenSource;
+import io.tocsin.model.Metric;
+import io.tocsin.model.SystemState;
 import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Reading;
@@ -29,6 +32,7 @@ public final class SlidingExcerpt {
     /** The newest reading of each series before the first entry. */
     private final Map<String, Reading> earlier = new LinkedHashMap<>();
 
+    private List<SeenSource> earlierSources = new ArrayList<>();
     private long maxReadings;
     private long readings;
     private boolean inSpan;
@@ -57,6 +61,7 @@ public final class SlidingExcerpt {
                     opened,
                     at,
                     settingsOf(opened),
+                    opened.snapshot().sources(),
                     opened.readings().stream().filter(wanted).toList(),
                     opened.snapshot().readings().stream().filter(wanted).toList()));
         } else if (entry instanceof RecordingEntry.Gap gap) {
@@ -83,12 +88,12 @@ public final class SlidingExcerpt {
     }
 
     private RecordingEntry.Opened state(
-            RecordingEntry.Opened of, Instant at, RecordedSettings under, List<Reading> newest, List<Reading> lasting) {
+            RecordingEntry.Opened of, Instant at, RecordedSettings under, List<SeenSource> seen, List<Reading> newest, List<Reading> lasting) {
         ClusterSnapshot snapshot = new ClusterSnapshot(
                 of.snapshot().epoch(),
                 List.of(),
                 Map.of(),
-                of.snapshot().sources(),
+                seen,
                 List.of(),
                 List.of(),
                 List.of(),
@@ -150,6 +155,7 @@ public final class SlidingExcerpt {
         if (entry instanceof RecordingEntry.Opened opened) {
             opening = opened;
             settings = settingsOf(opened);
+            earlierSources = new ArrayList<>(opened.snapshot().sources());
             earlier.clear();
             opened.snapshot().readings().forEach(this::remember);
             opened.readings().forEach(this::remember);
@@ -170,6 +176,28 @@ public final class SlidingExcerpt {
             earlier.put(reading.key(), reading);
         } else if (SeriesEnd.of(one) instanceof SeriesEnd.Named end) {
             end.keys().forEach(earlier::remove);
+        } else if (one instanceof SystemState state) {
+            forget(state);
+        }
+    }
+
+    /** What was removed before the first entry must not return with the state. A part of a relabelled target is left to expire. */
+    private void forget(SystemState state) {
+        String type = state.snapshotType();
+        Map<String, Object> data = state.stateData();
+        Predicate<Reading> ofNode = one -> Objects.equals(one.node(), state.node());
+        if (type.equals(SystemState.NODE_GONE)) {
+            earlier.values().removeIf(ofNode);
+            earlierSources.removeIf(source -> Objects.equals(source.node(), state.node()));
+        } else if (type.equals(SystemState.RESULT_GONE) && state.head().isQueried()) {
+            earlier.remove(new Metric(state.head(), String.valueOf(data.get(SystemState.QUERY)), 0).key());
+        } else if (type.equals(SystemState.SERIES_GONE) && data.get(SystemState.SERIES) instanceof String key) {
+            earlier.remove(key);
+        } else if (type.equals(SystemState.SERIES_GONE)
+                && !state.labels().isEmpty()
+                && !data.containsKey(SystemState.FORMER_LABELS)) {
+            earlier.values()
+                    .removeIf(ofNode.and(one -> one.labels().entrySet().containsAll(state.labels().entrySet())));
         }
     }
 
@@ -182,7 +210,7 @@ public final class SlidingExcerpt {
         }
         if (opening != null) {
             Instant at = begin.isAfter(from) ? begin : from;
-            all.add(state(opening, at, settings, List.copyOf(earlier.values()), List.of()));
+            all.add(state(opening, at, settings, List.copyOf(earlierSources), List.copyOf(earlier.values()), List.of()));
             if (settings == null) {
                 // the state of an import or an old recording has no place for readings
                 all.add(new RecordingEntry.Put(

@@ -119,7 +119,7 @@ final class SeenScenario {
         return clusters.stream()
                 .map(MetricExcerpt::excerpt)
                 .flatMap(excerpt -> excerpt.readings().stream()
-                        .filter(selection::includes)
+                        .filter(one -> one instanceof Reading && selection.includes(one))
                         .map(Telemetry::node)
                         .distinct()
                         .sorted(Comparator.comparing(alerting::contains))

@@ -3,6 +3,8 @@ package io.tocsin.cli.rules.draft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.stream.Stream;
+import java.util.Map;
 import io.tocsin.Slow;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
@@ -85,6 +87,24 @@ class TryLiveTest {
                             .get("/api/v1/clusters/none/excerpt?since=1h")
                             .status())
                     .isEqualTo(404);
+        }
+    }
+
+    @Test
+    void alertOfARemovedNodeEndsAlsoInTheRecordingOfAStoppedTocsin() throws IOException {
+        String[] expected = {"would have fired  critical  mx-1", "would fire now    critical  mx-2"};
+        try (LocalAppliance tocsin = member("one", true).start()) {
+            send(tocsin, "mx-1", 700);
+            tocsin.http().telemetry(JsonObject.of("type", "node_gone", "node", "mx-1"));
+            send(tocsin, "mx-2", 900);
+
+            assertThat(answer(tocsin, draft)).contains(expected);
+        }
+        try (Stream<Path> files = Files.walk(folder)) {
+            String recordings = files.filter(one -> one.endsWith("recordings")).findFirst().orElseThrow().toString();
+
+            assertThat(LocalAppliance.command(Map.of(), "try", draft.toString(), recordings, "--rules", rules.toString()).all())
+                    .contains(expected);
         }
     }
 
