@@ -1,5 +1,9 @@
 package io.tocsin.cli.rules.draft;
 
+import io.tocsin.model.Alert;
+import io.tocsin.model.Recurrence;
+import io.tocsin.model.LostNode;
+import io.tocsin.model.Outage;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.exceptions.ExceptionRow;
 import io.tocsin.evaluate.parse.FactGraph;
@@ -133,6 +137,18 @@ record TriedRules(RuleSet all, List<RuleInfo> shown, Set<String> running, Map<St
         return running.stream()
                 .filter(name -> !RuleFolder.isTable(all.ref(name).file()))
                 .anyMatch(name -> all.whyNot(name).factTypes().contains(type));
+    }
+
+    /** Whether a rule that runs, other than a route or a {@code staysWhile}, matches what the alerts of all rules decide. */
+    boolean dependsOnOtherAlerts() {
+        return matches(Outage.class)
+                || matches(Recurrence.class)
+                || matches(LostNode.class)
+                || running.stream()
+                        .filter(name -> !RuleFolder.isTable(all.ref(name).file()))
+                        .map(all::written)
+                        .filter(rule -> rule.madeOf() == null && !all.isRouting(rule))
+                        .anyMatch(rule -> all.whyNot(rule.ref().name()).factTypes().contains(Alert.class));
     }
 
     /** The readings that the running rules need. */

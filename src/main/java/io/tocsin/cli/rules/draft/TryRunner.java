@@ -135,6 +135,10 @@ final class TryRunner implements AutoCloseable {
         if (rules.shown().isEmpty()) {
             notes.add("the file has no rule, and changes none of another file");
         }
+        if (rules.dependsOnOtherAlerts()) {
+            notes.add("this depends on other alerts, and try raises only those whose type the draft names;"
+                    + " ./tocsin replay runs all rules");
+        }
         Trial.Input input = input(draft, rules, before, notes);
         Trial trial = new Trial(draft, rules, before, input, progress, notes);
         Report report = trial.run(tracker, problems(draft, rules));

@@ -169,6 +169,17 @@ class TryTest {
 
     @Test
     @Slow
+    void answerSaysThatItLacksTheAlertsOfOtherRules() throws IOException {
+        String note = "this depends on other alerts";
+
+        assertThat(answer(write("queue.drl", Drafts.on(LONG + " not Alert(severity == Severity.WARNING)"))))
+                .contains("would fire now", note);
+        assertThat(answer("Outage()")).contains(note);
+        assertThat(answer(write("queue.drl", Drafts.on(LONG)))).doesNotContain(note);
+    }
+
+    @Test
+    @Slow
     void tablesOfLimitsExceptionsAndRoutesCanBeTried() throws IOException {
         String limits =
                 "metric,node,direction,limit,clear,hold,severity,runbook\npostfix_queue,*,max,2000,,0s,warning,none: a test\n";
