@@ -206,7 +206,7 @@ class TryTest {
 
         assertThat(answer(write("dba.drl", Drafts.HEADER + step))).contains("dba after 10 min");
         assertThat(answer(write("dba.drl", Drafts.HEADER + level)))
-                .contains("the draft changes nothing", "never escalates to dba");
+                .contains("the draft changes nothing", "loses its step to dba");
     }
 
     @Test
