@@ -14,6 +14,11 @@ import org.slf4j.LoggerFactory;
 public final class LogOutput {
     private LogOutput() {}
 
+    /** Starts the log. Call it before several threads may do so at once, of which SLF4J would print a warning. */
+    public static void start() {
+        LoggerFactory.getILoggerFactory();
+    }
+
     /** Writes queued lines, for some seconds at most, and stops the log. Call it before the process ends. */
     public static void stop() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {

@@ -13,6 +13,7 @@ import io.tocsin.config.LoadedConfig;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.simulate.AssumedAlert;
 import io.tocsin.platform.files.FileErrors;
+import io.tocsin.platform.log.LogOutput;
 import io.tocsin.replay.Replays;
 import io.tocsin.scenario.ScenarioFile;
 import java.io.IOException;
@@ -86,6 +87,7 @@ public final class TryCommand extends RemoteCommand {
     protected int run() throws IOException, InterruptedException {
         Path file = Draft.isPattern(argument) ? null : Draft.fileOf(argument);
         checkOptions(file);
+        LogOutput.start();
         LoadedConfig loaded = config.valid(terminal, config.rules(), "correct them first");
         Path folder = loaded.settings().rules().path();
         TryRunner.Options options = new TryRunner.Options(
