@@ -1,8 +1,12 @@
 package io.tocsin.evaluate.parse;
 
 import io.tocsin.model.CounterRate;
+import io.tocsin.model.HealthCheck;
+import io.tocsin.model.Reading;
+import io.tocsin.model.Statistics;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * What one pattern of a rule asks of a window or total.
@@ -33,6 +37,14 @@ public record WindowNeeds(WindowSpec spec, double coverage, Set<String> fields, 
     public boolean namesCounter() {
         return CounterRate.isCounter(spec.metric())
                 || usesIncrease() && !spec.metric().endsWith("_per_second");
+    }
+
+    /** Tests whether a series is one of its metric, whatever its labels are. */
+    public Predicate<Reading> ofMetric() {
+        List<String> names = readingNames();
+        return spec.metric().equals(Statistics.HEALTH_CHECK)
+                ? HealthCheck.class::isInstance
+                : one -> one.metric() != null && names.contains(one.metric());
     }
 
     /** The names under which its readings may arrive, beginning with the one that the rule writes. */

@@ -132,7 +132,7 @@ public record ConstraintCheck(
             // "is missing" would read like a fault
             return "has no value";
         }
-        String is = "is " + ValueText.text(left);
+        String is = is(left);
         if (ConstraintParser.isOrder(operator) && left instanceof Number != right instanceof Number) {
             Object other = left instanceof Number ? right : left;
             if (other == null || other instanceof String && Double.isNaN(LabelNumbers.labelAsOperand(other))) {
@@ -146,6 +146,10 @@ public record ConstraintCheck(
             return is + describeDifference();
         }
         return left instanceof Number && right instanceof Number ? is + ", not " + operator + " any number" : is;
+    }
+
+    private static String is(Object value) {
+        return "is " + ("".equals(value) ? "empty" : ValueText.text(value));
     }
 
     private String describeDifference() {
@@ -173,12 +177,12 @@ public record ConstraintCheck(
     /** For what is no comparison: {@code is false} for a single field, else every name with its value. */
     private String describeValues() {
         if (values.size() == 1 && values.containsKey(text)) {
-            return "is " + ValueText.text(values.get(text));
+            return is(values.get(text));
         }
         return String.join(
                 ", ",
                 values.entrySet().stream()
-                        .map(value -> value.getKey() + " is " + ValueText.text(value.getValue()))
+                        .map(value -> value.getKey() + " " + is(value.getValue()))
                         .toList());
     }
 }

@@ -1,9 +1,13 @@
 package io.tocsin.monitor.query;
 
+import io.tocsin.evaluate.parse.MatcherList;
+import io.tocsin.evaluate.parse.WindowNeeds;
+import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.evaluate.rules.InputSelector;
 import io.tocsin.evaluate.rules.RuleInput;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.DidYouMean;
+import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Text;
 import java.util.ArrayList;
@@ -15,6 +19,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,6 +76,44 @@ public final class InputAdvice {
         return Optional.ofNullable(result.hint()).map(hint -> input.text() + ": " + hint);
     }
 
+    /** The first matcher of a window or total that leaves none of its metric's series, with the values that they have. */
+    public Optional<String> aboutMatchers(WindowNeeds needs) {
+        List<Reading> left = seriesOf(needs).toList();
+        for (LabelMatcher matcher : needs.spec().matchers()) {
+            Predicate<UnaryOperator<String>> fits = MatcherList.compile(List.of(matcher));
+            List<Reading> fitting = left.stream()
+                    .filter(one -> fits.test(name -> WindowSpec.label(one, name)))
+                    .toList();
+            if (fitting.isEmpty() && !left.isEmpty()) {
+                String values = valuesOf(matcher.name(), left);
+                return Optional.of(values.isEmpty() ? noLabel(matcher.name(), left) : "no series has " + matcher + values);
+            }
+            left = fitting;
+        }
+        return Optional.empty();
+    }
+
+    /** A sentence for each label by which a total groups, although none of its series has it. */
+    public List<String> aboutGroups(WindowNeeds needs) {
+        List<Reading> series = seriesOf(needs).filter(needs.spec().selector()).toList();
+        return needs.spec().groupLabels().stream()
+                .filter(label -> !series.isEmpty() && valuesOf(label, series).isEmpty())
+                .map(label -> "the total is not split by " + label + ", as " + noLabel(label, series))
+                .toList();
+    }
+
+    private Stream<Reading> seriesOf(WindowNeeds needs) {
+        return readings.stream().filter(needs.ofMetric());
+    }
+
+    private static String valuesOf(String label, List<Reading> series) {
+        return some(series.stream().map(one -> WindowSpec.label(one, label)).filter(value -> !value.isEmpty()));
+    }
+
+    private static String noLabel(String label, List<Reading> series) {
+        return "no series has the label " + label + some(series.stream().flatMap(one -> one.labels().keySet().stream()));
+    }
+
     private String missing(RuleInput input, InputSearch.Result result) {
         if (input.selectors().isEmpty()) {
             return "nothing sends " + input.text();
@@ -94,8 +138,7 @@ public final class InputAdvice {
                 groups.stream().flatMap(group -> group.readings().stream()).toList();
         String values = some(others.stream().map(selector::valueOf));
         if (selector.label() != null && values.isEmpty()) {
-            return "no series has the label " + selector.label()
-                    + some(others.stream().flatMap(one -> one.labels().keySet().stream())) + hint;
+            return noLabel(selector.label(), others) + hint;
         }
         return "no series has the " + Objects.requireNonNullElse(selector.label(), selector.field()) + " " + wanted
                 + values + hint;

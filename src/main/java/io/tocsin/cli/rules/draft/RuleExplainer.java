@@ -4,6 +4,7 @@ import io.tocsin.collect.metrics.DroppedMetrics;
 import io.tocsin.evaluate.parse.FactGraph;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleOutline;
+import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.rules.RuleInput;
 import io.tocsin.evaluate.why.ConstraintResult;
 import io.tocsin.evaluate.why.MatchCounts;
@@ -208,6 +209,7 @@ final class RuleExplainer {
 
     private Set<String> reasons(RuleInfo rule, MatchCounts counts) {
         Set<String> reasons = aboutInputs(rule);
+        boolean inputsArrive = rules.inputsOf(rule).stream().allMatch(advice::hasSeries);
         reasons.addAll(PatternLines.unfilled(counts));
         if (reasons.isEmpty()) {
             counts.elements().stream()
@@ -216,6 +218,12 @@ final class RuleExplainer {
                             && !one.text().startsWith("not "))
                     .flatMap(this::whyNoFacts)
                     .forEach(reasons::add);
+        }
+        for (WindowNeeds needs : rules.all().windowNeeds(rule.ref().name())) {
+            if (inputsArrive) {
+                advice.aboutMatchers(needs).ifPresent(reasons::add);
+            }
+            reasons.addAll(advice.aboutGroups(needs));
         }
         if (reasons.isEmpty() && counts.elements().isEmpty() && isRow(rule)) {
             reasons.add("matches are counted for the first " + MAX_ROWS + " rows only");
@@ -233,7 +241,7 @@ final class RuleExplainer {
                     "there is no such alert; of the other rules, try runs only those whose alert type the draft names");
         }
         if (Statistics.class.isAssignableFrom(element.type())) {
-            return Stream.of("the metric arrives, but no series has the labels of " + element.text()
+            return Stream.of("the metric arrives, but no series has the labels of " + element.text().replaceFirst("^exists ", "")
                     + " and a reading in its period");
         }
         return rules.all().graph().concluding(element.type().getSimpleName()).stream()

@@ -127,6 +127,10 @@ class TryTest {
             Metric(name matches "postfix_.*", value > 9000)           | none matches, and the nearest is mx-1 at 2250
             Window(metric == "workers", over == "4h", coverage > 0.9) | % of the window of workers over 4h
             Window(metric == "workers", over == "5m", where == "pool=~m.*") | no series has the labels of
+            Window(metric == "workers", over == "5m", where == "pool=~m.*") | no series has pool=~"m.*"; they have spare
+            Total(metric == "workers", where == "pol=~s.*")           | no series has the label pol; they have pool
+            Total(metric == "workers", by == "node, pol")             | not split by pol, as no series has the label pol; they have pool
+            Metric(name == "workers", label(this, "pol") != "")       | it is empty
             Total(metric == "jobs_waiting", sum > 100)                | stops at the cluster
             ComponentHealth()                                         | nothing sends ComponentHealth()
             """)
