@@ -6,6 +6,7 @@ import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.rules.RuleInput;
+import io.tocsin.evaluate.tables.LimitGroup;
 import io.tocsin.evaluate.why.ConstraintResult;
 import io.tocsin.evaluate.why.MatchCounts;
 import io.tocsin.evaluate.why.WhyNot;
@@ -14,6 +15,7 @@ import io.tocsin.model.DeclaredFact;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Reading;
 import io.tocsin.model.RuleInfo;
+import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.ClusterMonitor;
@@ -116,7 +118,11 @@ final class RuleExplainer {
             return new Report.Rule(name, place, List.of(row), List.of(), null, List.of(), 0);
         }
         MatchCounts counts = count(rule);
-        List<Report.Element> patterns = new ArrayList<>(wording.of(counts));
+        LimitGroup group = rules.all().limitGroup(name);
+        AbsenceLines absence = group != null && group.absence() && !counts.elements().isEmpty()
+                ? new AbsenceLines(rules.inputsOf(rule).get(0).text(), counts)
+                : null;
+        List<Report.Element> patterns = new ArrayList<>(absence == null ? wording.of(counts) : List.of(absence.element()));
         Set<String> reasons = reasons(rule, counts);
         for (RuleInfo keeper : rules.keepersOf(rule)) {
             MatchCounts kept = count(keeper);
@@ -140,7 +146,7 @@ final class RuleExplainer {
             counts.elements().stream()
                     .filter(one -> one.result() == ConstraintResult.FAILS)
                     .findFirst()
-                    .map(RuleExplainer::unmet)
+                    .map(one -> absence == null ? unmet(one) : absence.unmet())
                     .ifPresent(reasons::add);
         }
         List<Object> facts = raises ? List.of() : concluded(name);
@@ -152,6 +158,30 @@ final class RuleExplainer {
                 raises ? alerts : null,
                 listed(facts),
                 Math.max(0, lines.count(name) + facts.size() - Report.MAX_LISTED));
+    }
+
+    /** Words the generated patterns of an {@code absent} row: its nodes, their readings, and their scrapes that go unread. */
+    private record AbsenceLines(String series, MatchCounts counts) {
+        Report.Element element() {
+            List<Report.Constraint> lines = new ArrayList<>();
+            lines.add(new Report.Constraint("arrives", nodes(1), "from " + Text.counted(nodes(1), "node")));
+            if (nodes(2) > 0) {
+                lines.add(new Report.Constraint(
+                        "is not expected", nodes(2), "from " + Text.counted(nodes(2), "node") + " whose scraped pages go unread"));
+            }
+            return new Report.Element(series, nodes(0), Text.counted(nodes(0), "known node"), lines);
+        }
+
+        String unmet() {
+            return nodes(0) == 0 ? "no known node fits the row" : "the metric arrives from every node that it is expected from";
+        }
+
+        private int nodes(int pattern) {
+            return (int) counts.elements().get(pattern).matching().stream()
+                    .map(fact -> fact instanceof Source source ? source.node() : ((Reading) fact).node())
+                    .distinct()
+                    .count();
+        }
     }
 
     private static String unmet(MatchCounts.Element element) {

@@ -244,6 +244,19 @@ class TryTest {
 
     @Test
     @Slow
+    void absentRowIsExplainedInItsOwnWords() throws IOException {
+        assertThat(answer(write("mail.csv", """
+                        metric,node,direction,limit,clear,hold,severity,runbook
+                        workers,mx-*,absent,,,2m,warning,none: a test
+                        postfix_queue,mx-1,absent,,,2m,warning,none: a test
+                        """)))
+                .containsPattern("workers of mx-\\* +3 known nodes\\s+arrives +from 1 node")
+                .contains("would fire now    warning   mx-1", "the metric arrives from every node")
+                .doesNotContain("HealthCheck", "pagesSkipped", "Source(", "Metric(", "$n");
+    }
+
+    @Test
+    @Slow
     void watchGoesOnAfterADraftThatDoesNotCompileThrowsOrNeverReturns() throws IOException {
         Path draft = write("queue.drl", Drafts.on("Metric(nmae == \"workers\")"));
         try (RuleBlocker blocker = new RuleBlocker()) {
