@@ -72,7 +72,7 @@ final class AlertLines {
                         alert.firedAt(),
                         alert.end(null),
                         null,
-                        values(alert.last(), alert.reasons()),
+                        bars(rule, alert.last(), alert.reasons()),
                         lines.size() < ReportText.MAX_ROWS ? notices.apply(alert.last(), alert.worst()) : null)));
         return lines;
     }
@@ -118,16 +118,16 @@ final class AlertLines {
                 pending ? alert.since() : alert.firedAt(),
                 pending ? alert.since().plus(reason.holdFor()) : null,
                 keptBy,
-                values(alert, firstReasons.getOrDefault(alert.id(), life.because())),
+                bars(rule, alert, firstReasons.getOrDefault(alert.id(), life.because())),
                 routed ? notices.apply(alert, alert.severity()) : null);
     }
 
-    private List<Double> values(Alert alert, List<Because> reasons) {
+    private Sparklines.Bars bars(String rule, Alert alert, List<Because> reasons) {
         return sparklines
                 .apply(alert.cluster())
                 .of(reasons.stream()
                         .sorted(Comparator.comparing(one -> madeOf(one) != null))
                         .flatMap(one -> one.facts().stream())
-                        .toList());
+                        .toList(), rules.windowNeeds(rule));
     }
 }

@@ -1,5 +1,7 @@
 package io.tocsin.cli.rules.draft;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
@@ -66,7 +68,6 @@ record Report(
      * @param since when it fired, or began if it is pending
      * @param until when it resolved, or will fire if it is pending; null if it is firing
      * @param keptBy the series by which {@code staysWhile} or {@code clear} holds it, if nothing else does
-     * @param values the means of its series in equal parts of the period, with null for a part without readings
      * @param notifies null beyond the first few alerts
      */
     record Raised(
@@ -75,8 +76,14 @@ record Report(
             Instant since,
             Instant until,
             String keptBy,
-            List<Double> values,
-            List<Notice> notifies) {}
+            @JsonIgnore Sparklines.Bars bars,
+            List<Notice> notifies) {
+        /** The means of its series in equal parts of the period, with null for a part without readings. */
+        @JsonProperty
+        List<Double> values() {
+            return bars.means();
+        }
+    }
 
     /** What tells an alert from others, and what it says. */
     record About(String cluster, String alertType, String subject, String node, String severity, String message) {

@@ -165,7 +165,7 @@ final class ReportText {
         for (Report.Raised one : shown) {
             String label =
                     one.until() == null ? "would fire now" : isPending(one) ? "would fire soon" : "would have fired";
-            String course = (one.values().isEmpty() ? "" : ansi.cyan(Sparklines.draw(one.values())) + "  ") + when(one);
+            String course = (one.values().isEmpty() ? "" : ansi.cyan(Sparklines.draw(one.values(), one.bars().spread())) + "  ") + when(one);
             if (2 + LABEL + SEVERITY + column + tail <= width) {
                 labelled(
                         label,

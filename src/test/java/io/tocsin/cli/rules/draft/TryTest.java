@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,15 @@ class TryTest {
         readings = write("hour.csv", csv.toString());
     }
 
+    private void addSeries(String node, String metric, String pool, IntUnaryOperator atMinute) throws IOException {
+        for (int minute = 0; minute <= 60; minute++) {
+            Files.writeString(
+                    readings,
+                    "%s,metric,default,%s,%s,%s,%s\n".formatted(BEGIN.plusSeconds(60L * minute), node, metric, atMinute.applyAsInt(minute), pool),
+                    StandardOpenOption.APPEND);
+        }
+    }
+
     private Path write(String name, String text) throws IOException {
         Files.createDirectories(folder.resolve(name).getParent());
         return Files.writeString(folder.resolve(name), text);
@@ -96,8 +106,8 @@ class TryTest {
                   Window(metric == "postfix_queue", over == "10m")    2 series
                     increase > 500                                    1 matches, and the next is mx-2 at 410
 
-                  would fire now    critical  mx-1: mails wait   ▁▁▁▁▁▁▁▁▁▃▅█  since 13:49
-                  would have fired  critical  mx-2: mails wait   ▁▁▅▆▆▆▆▆▆▆▆█  13:12, for 10 min
+                  would fire now    critical  mx-1: mails wait   ▁▁▁▁▁▁▁▁▁███  since 13:49
+                  would have fired  critical  mx-2: mails wait   ▁▁█▁▁▁▁▁▁▁▁▅  13:12, for 10 min
                   would notify      slack at once""").contains("Causes and groups are left out");
         assertThat(answer(draft, "--since", "5m"))
                 .contains("on the last 5 min", "would fire now")
@@ -253,6 +263,20 @@ class TryTest {
                 .containsPattern("workers of mx-\\* +3 known nodes\\s+arrives +from 1 node")
                 .contains("would fire now    warning   mx-1", "the metric arrives from every node")
                 .doesNotContain("HealthCheck", "pagesSkipped", "Source(", "Metric(", "$n");
+    }
+
+    @Test
+    @Slow
+    void barsOfAnAlternatingSeriesAreLevelAndThoseOfACounterShowItsRate() throws IOException {
+        addSeries("mx-1", "heat", "", minute -> minute % 2 == 0 ? 72 : 92);
+        addSeries("mx-1", "faults", "", minute -> (minute % 40 + 1) * 120);
+        Path counter = write("faults.drl", Drafts.on("Window(metric == \"faults\", over == \"5m\", rate > 1)"));
+
+        assertThat(answer(write("heat.drl", Drafts.on("Metric(name == \"heat\", value > 70)")))).containsPattern("[▄▅]{12}");
+        assertThat(answer(write("queue.drl", Drafts.on(LONG)))).contains("▁▁▁▁▁▁▁▁▁▃▅█", "▁▁▅▆▆▆▆▆▆▆▆█");
+        assertThat(io.tocsin.cli.output.Json.parse(answer(counter, "-o", "json")).at("/rules/0/alerts/0/values"))
+                .hasSize(12)
+                .allMatch(value -> value.asDouble() == 2);
     }
 
     @Test
