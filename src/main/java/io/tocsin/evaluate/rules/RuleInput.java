@@ -3,6 +3,7 @@ package io.tocsin.evaluate.rules;
 import io.tocsin.model.Reading;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Some series that a rule or a row of a limit table asks for, whatever their values are.
@@ -27,6 +28,15 @@ public record RuleInput(
     public RuleInput(
             String text, Class<?> type, List<InputSelector> selectors, boolean trend, boolean negated, int pattern) {
         this(text, type, selectors, trend, negated, pattern, false);
+    }
+
+    /** Whether a series is one of these. */
+    public boolean fits(Reading series) {
+        return type.isInstance(series)
+                && selectors.stream().allMatch(selector -> {
+                    String value = selector.valueOf(series);
+                    return value != null && !selector.select(Map.of(value, series)).isEmpty();
+                });
     }
 
     /** This one for another of the same text as well. */

@@ -20,7 +20,6 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,16 +28,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes what a trial has shown as a scenario. For each rule, it has a case in which its latest alert fires, and one with a node for
- * which none does. Only cases that pass are written.
+ * Writes what a trial has shown as a scenario. For each rule, it has a case in which its latest alert fires, and one with a group,
+ * node or series that it reads, for which none does. Only cases that pass are written.
  */
 final class SeenScenario {
     private static final Duration MARGIN = Duration.ofMinutes(2);
     private static final int MAX_ATTEMPTS = 3;
+    private static final String QUIET = "usual readings raise no ";
 
     @Limit("characters of a case that try --save writes")
     private static final int MAX_CASE = 40_000;
@@ -65,6 +64,7 @@ final class SeenScenario {
     /** The cases for the rules of an answer, each as an item of YAML. */
     List<String> cases(List<ReplayedAlert> fired, Consumer<String> notes) {
         Map<String, String> byName = new LinkedHashMap<>();
+        Set<String> allTypes = new TreeSet<>();
         for (RuleInfo rule : rules.shown().stream().limit(MAX_RULES).toList()) {
             String name = rule.ref().name();
             List<ReplayedAlert> own = fired.stream()
@@ -82,8 +82,15 @@ final class SeenScenario {
                 notes.accept("the scenario has no case in which \"" + name + "\" fires, as "
                         + (own.isEmpty() ? "it has not" : "no small set of readings shows that"));
             }
-            types.forEach(type -> byName.computeIfAbsent(
-                    "usual readings raise no " + type, title -> firstPassing(title, quiet(type, fired))));
+            types.forEach(type -> byName.computeIfAbsent(QUIET + type, title -> firstPassing(title, quiet(rule, type, fired))));
+            allTypes.addAll(types);
+        }
+        allTypes.stream()
+                .filter(type -> !byName.containsKey(QUIET + type))
+                .forEach(type -> notes.accept("the scenario has no case in which " + type
+                        + " stays quiet, as no small set of readings shows that; add one with does_not_fire"));
+        if (rules.shown().size() > MAX_RULES) {
+            notes.accept("the scenario has cases only for the first " + MAX_RULES + " of " + rules.shown().size() + " rules");
         }
         return List.copyOf(byName.values());
     }
@@ -108,32 +115,26 @@ final class SeenScenario {
                         alert.key().subject()));
     }
 
-    /** The last minutes of some nodes, of which those without an alert come first. */
-    private Stream<Case> quiet(String type, List<ReplayedAlert> fired) {
-        Set<String> alerting =
-                fired.stream().map(alert -> alert.last().node()).collect(Collectors.toCollection(HashSet::new));
+    /** The last minutes of some series that the rule reads. */
+    private Stream<Case> quiet(RuleInfo rule, String type, List<ReplayedAlert> fired) {
+        QuietSeries quiet = new QuietSeries(rules, rule, fired.stream().filter(alert -> alert.key().alertType().equals(type)).toList());
         Duration hold = fired.stream()
                 .map(alert -> Duration.between(alert.since(), alert.firedAt()))
                 .max(Comparator.naturalOrder())
                 .orElse(MARGIN);
         return clusters.stream()
                 .map(MetricExcerpt::excerpt)
-                .flatMap(excerpt -> excerpt.readings().stream()
-                        .filter(one -> one instanceof Reading && selection.includes(one))
-                        .map(Telemetry::node)
-                        .distinct()
-                        .sorted(Comparator.comparing(alerting::contains))
-                        .limit(MAX_ATTEMPTS)
-                        .map(node -> new Case(
-                                excerpt,
-                                one -> Objects.equals(one.node(), node),
-                                excerpt.to()
-                                        .minus(rules.needs().lookBack())
-                                        .minus(hold)
-                                        .minus(MARGIN),
-                                excerpt.to(),
-                                type,
-                                null)));
+                .flatMap(excerpt -> {
+                    Instant from = excerpt.to().minus(rules.needs().lookBack()).minus(hold).minus(MARGIN);
+                    Map<String, Reading> series = new LinkedHashMap<>();
+                    for (Telemetry one : excerpt.readings()) {
+                        if (one instanceof Reading reading && selection.includes(one) && !one.receivedAt().isBefore(from)) {
+                            series.put(reading.key(), reading);
+                        }
+                    }
+                    return quiet.among(series.values(), MAX_ATTEMPTS)
+                            .map(keys -> new Case(excerpt, one -> keys.contains(one.key()), from, excerpt.to(), type, null));
+                });
     }
 
     private String firstPassing(String name, Stream<Case> candidates) {

@@ -281,6 +281,39 @@ class TryTest {
 
     @Test
     @Slow
+    void quietCaseOfARowSendsItsOwnSeriesOrIsSaidToBeLacking() throws IOException {
+        addSeries("lb-1", "errors", "api", minute -> 9);
+        addSeries("lb-1", "errors", "shop", minute -> 1);
+        Path draft = write("mail.csv", """
+                metric,node,direction,limit,clear,hold,severity,runbook
+                errors,*,max,5,,0s,warning,none: a test
+                workers,*,min,1,,0s,warning,none: a test
+                """);
+
+        assertThat(run(draft, "--save").err()).contains("3 passing cases", "no case in which workers_low stays quiet");
+        assertThat(quietCase("mail", "errors_high")).contains("name: errors", "pool: shop");
+    }
+
+    @Test
+    @Slow
+    void quietCaseOfATotalIsAWholeGroup() throws IOException {
+        for (String node : List.of("lb-1", "lb-2")) {
+            for (String pool : List.of("api", "blog", "cart", "shop")) {
+                addSeries(node, "errors", pool, minute -> pool.equals("shop") ? 1 : 9);
+            }
+        }
+        Path draft = write("queue.drl", Drafts.on("Total(metric == \"errors\", by == \"pool\", sum > 5)"));
+
+        assertThat(run(draft, "--save").err()).contains("2 passing cases").doesNotContain("no case");
+        assertThat(quietCase("queue", "queue")).contains("lb-1", "lb-2", "pool: shop");
+    }
+
+    private String quietCase(String draft, String type) throws IOException {
+        return Files.readString(folder.resolve(draft + ".scenario.yaml")).split("raise no " + type)[1].split("does_not_fire")[0];
+    }
+
+    @Test
+    @Slow
     void watchGoesOnAfterADraftThatDoesNotCompileThrowsOrNeverReturns() throws IOException {
         Path draft = write("queue.drl", Drafts.on("Metric(nmae == \"workers\")"));
         try (RuleBlocker blocker = new RuleBlocker()) {
