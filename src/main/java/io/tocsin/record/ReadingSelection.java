@@ -1,11 +1,11 @@
 package io.tocsin.record;
 
-import io.tocsin.model.SystemState;
 import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.SeriesEnd;
+import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Timing;

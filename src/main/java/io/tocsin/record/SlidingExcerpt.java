@@ -1,12 +1,12 @@
 package io.tocsin.record;
 
-import io.tocsin.model.SeenSource;
-import io.tocsin.model.Metric;
-import io.tocsin.model.SystemState;
 import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.model.ExternalAlert;
+import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.SeriesEnd;
+import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.store.ClusterSnapshot;
 import java.time.Instant;
@@ -88,17 +88,14 @@ public final class SlidingExcerpt {
     }
 
     private RecordingEntry.Opened state(
-            RecordingEntry.Opened of, Instant at, RecordedSettings under, List<SeenSource> seen, List<Reading> newest, List<Reading> lasting) {
+            RecordingEntry.Opened of,
+            Instant at,
+            RecordedSettings under,
+            List<SeenSource> seen,
+            List<Reading> newest,
+            List<Reading> lasting) {
         ClusterSnapshot snapshot = new ClusterSnapshot(
-                of.snapshot().epoch(),
-                List.of(),
-                Map.of(),
-                seen,
-                List.of(),
-                List.of(),
-                List.of(),
-                0,
-                List.of());
+                of.snapshot().epoch(), List.of(), Map.of(), seen, List.of(), List.of(), List.of(), 0, List.of());
         ResumePoint recorded = of.detail() == null ? null : of.detail().resume();
         // at a later instant, each source gets time to report as after a restart
         List<ResumePoint.SourceTimes> sources = recorded != null && at.equals(of.at()) ? recorded.sources() : List.of();
@@ -197,7 +194,8 @@ public final class SlidingExcerpt {
                 && !state.labels().isEmpty()
                 && !data.containsKey(SystemState.FORMER_LABELS)) {
             earlier.values()
-                    .removeIf(ofNode.and(one -> one.labels().entrySet().containsAll(state.labels().entrySet())));
+                    .removeIf(ofNode.and(one ->
+                            one.labels().entrySet().containsAll(state.labels().entrySet())));
         }
     }
 
@@ -210,7 +208,8 @@ public final class SlidingExcerpt {
         }
         if (opening != null) {
             Instant at = begin.isAfter(from) ? begin : from;
-            all.add(state(opening, at, settings, List.copyOf(earlierSources), List.copyOf(earlier.values()), List.of()));
+            all.add(state(
+                    opening, at, settings, List.copyOf(earlierSources), List.copyOf(earlier.values()), List.of()));
             if (settings == null) {
                 // the state of an import or an old recording has no place for readings
                 all.add(new RecordingEntry.Put(

@@ -35,7 +35,8 @@ public record RuleInput(
         return type.isInstance(series)
                 && selectors.stream().allMatch(selector -> {
                     String value = selector.valueOf(series);
-                    return value != null && !selector.select(Map.of(value, series)).isEmpty();
+                    return value != null
+                            && !selector.select(Map.of(value, series)).isEmpty();
                 });
     }
 

@@ -86,7 +86,8 @@ public final class InputAdvice {
                     .toList();
             if (fitting.isEmpty() && !left.isEmpty()) {
                 String values = valuesOf(matcher.name(), left);
-                return Optional.of(values.isEmpty() ? noLabel(matcher.name(), left) : "no series has " + matcher + values);
+                return Optional.of(
+                        values.isEmpty() ? noLabel(matcher.name(), left) : "no series has " + matcher + values);
             }
             left = fitting;
         }
@@ -111,7 +112,8 @@ public final class InputAdvice {
     }
 
     private static String noLabel(String label, List<Reading> series) {
-        return "no series has the label " + label + some(series.stream().flatMap(one -> one.labels().keySet().stream()));
+        return "no series has the label " + label
+                + some(series.stream().flatMap(one -> one.labels().keySet().stream()));
     }
 
     private String missing(RuleInput input, InputSearch.Result result) {

@@ -125,9 +125,11 @@ final class AlertLines {
     private Sparklines.Bars bars(String rule, Alert alert, List<Because> reasons) {
         return sparklines
                 .apply(alert.cluster())
-                .of(reasons.stream()
-                        .sorted(Comparator.comparing(one -> madeOf(one) != null))
-                        .flatMap(one -> one.facts().stream())
-                        .toList(), rules.windowNeeds(rule));
+                .of(
+                        reasons.stream()
+                                .sorted(Comparator.comparing(one -> madeOf(one) != null))
+                                .flatMap(one -> one.facts().stream())
+                                .toList(),
+                        rules.windowNeeds(rule));
     }
 }

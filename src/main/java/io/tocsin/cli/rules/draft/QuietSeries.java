@@ -28,7 +28,10 @@ final class QuietSeries {
     QuietSeries(TriedRules rules, RuleInfo rule, List<ReplayedAlert> fired) {
         this.inputs = rules.inputsOf(rule);
         this.windows = rules.all().windowNeeds(rule.ref().name());
-        this.groupLabels = windows.stream().flatMap(one -> one.spec().groupLabels().stream()).distinct().toList();
+        this.groupLabels = windows.stream()
+                .flatMap(one -> one.spec().groupLabels().stream())
+                .distinct()
+                .toList();
         this.fired = fired;
     }
 
@@ -39,25 +42,33 @@ final class QuietSeries {
                 .filter(input -> input.pattern() >= 0)
                 .collect(Collectors.groupingBy(
                         RuleInput::pattern,
-                        Collectors.flatMapping(input -> read.stream().filter(input::fits).map(Reading::key), Collectors.toSet())))
+                        Collectors.flatMapping(
+                                input -> read.stream().filter(input::fits).map(Reading::key), Collectors.toSet())))
                 .values();
-        List<String> ofParts = Stream.concat(Stream.of("node"), sharedLabels(read)).toList();
+        List<String> ofParts =
+                Stream.concat(Stream.of("node"), sharedLabels(read)).toList();
         return Stream.concat(
                         Stream.of(groupLabels, List.of("node"), ofParts)
                                 .filter(labels -> !labels.isEmpty())
                                 .flatMap(labels -> groups(read, labels)
                                         .filter(group -> feeds(keys(group.getValue().stream()), byPattern))
                                         .limit(attempts)
-                                        .map(group -> keys(all.stream().filter(one -> values(one, labels).equals(group.getKey()))))),
+                                        .map(group -> keys(all.stream()
+                                                .filter(one ->
+                                                        values(one, labels).equals(group.getKey()))))),
                         Stream.of(keys(all.stream())).filter(keys -> !read.isEmpty() && feeds(keys, byPattern)))
                 .distinct();
     }
 
     /** An input leaves out the matchers with an expression, so those of the windows are tested as well. */
     private Predicate<Reading> isRead() {
-        Predicate<Reading> windowed = windows.stream().map(WindowNeeds::ofMetric).reduce(any -> false, Predicate::or);
-        Predicate<Reading> selected = windows.stream().map(one -> one.ofMetric().and(one.spec().selector())).reduce(any -> false, Predicate::or);
-        return selected.or(windowed.negate().and(one -> inputs.isEmpty() || inputs.stream().anyMatch(input -> input.fits(one))));
+        Predicate<Reading> windowed =
+                windows.stream().map(WindowNeeds::ofMetric).reduce(any -> false, Predicate::or);
+        Predicate<Reading> selected = windows.stream()
+                .map(one -> one.ofMetric().and(one.spec().selector()))
+                .reduce(any -> false, Predicate::or);
+        return selected.or(windowed.negate()
+                .and(one -> inputs.isEmpty() || inputs.stream().anyMatch(input -> input.fits(one))));
     }
 
     /** Series by their values of some labels. Those without an alert come first. */
@@ -65,7 +76,11 @@ final class QuietSeries {
         Set<List<String>> alerting = fired.stream()
                 .map(ReplayedAlert::last)
                 .map(alert -> labels.stream()
-                        .map(label -> Objects.toString(label.equals("node") ? alert.node() : alert.labels().get(label), ""))
+                        .map(label -> Objects.toString(
+                                label.equals("node")
+                                        ? alert.node()
+                                        : alert.labels().get(label),
+                                ""))
                         .toList())
                 .collect(Collectors.toSet());
         return series.stream()

@@ -165,7 +165,10 @@ final class ReportText {
         for (Report.Raised one : shown) {
             String label =
                     one.until() == null ? "would fire now" : isPending(one) ? "would fire soon" : "would have fired";
-            String course = (one.values().isEmpty() ? "" : ansi.cyan(Sparklines.draw(one.values(), one.bars().spread())) + "  ") + when(one);
+            String course = (one.values().isEmpty()
+                            ? ""
+                            : ansi.cyan(Sparklines.draw(one.values(), one.bars().spread())) + "  ")
+                    + when(one);
             if (2 + LABEL + SEVERITY + column + tail <= width) {
                 labelled(
                         label,
@@ -382,7 +385,7 @@ final class ReportText {
     private static String length(Duration duration) {
         long seconds = Math.round(duration.toMillis() / 1000.0);
         return Text.duration(Duration.ofSeconds(seconds < 120 ? seconds : Math.round(seconds / 60.0) * 60))
-                .replaceAll("(\\d+)([a-z])", "$1 $2 ")
+                .replaceAll("(\\d)([a-z])", "$1 $2 ")
                 .replace("m", "min")
                 .strip();
     }

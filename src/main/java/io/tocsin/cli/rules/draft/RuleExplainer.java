@@ -119,10 +119,12 @@ final class RuleExplainer {
         }
         MatchCounts counts = count(rule);
         LimitGroup group = rules.all().limitGroup(name);
-        AbsenceLines absence = group != null && group.absence() && !counts.elements().isEmpty()
-                ? new AbsenceLines(rules.inputsOf(rule).get(0).text(), counts)
-                : null;
-        List<Report.Element> patterns = new ArrayList<>(absence == null ? wording.of(counts) : List.of(absence.element()));
+        AbsenceLines absence =
+                group != null && group.absence() && !counts.elements().isEmpty()
+                        ? new AbsenceLines(rules.inputsOf(rule).get(0).text(), counts)
+                        : null;
+        List<Report.Element> patterns =
+                new ArrayList<>(absence == null ? wording.of(counts) : List.of(absence.element()));
         Set<String> reasons = reasons(rule, counts);
         for (RuleInfo keeper : rules.keepersOf(rule)) {
             MatchCounts kept = count(keeper);
@@ -167,13 +169,17 @@ final class RuleExplainer {
             lines.add(new Report.Constraint("arrives", nodes(1), "from " + Text.counted(nodes(1), "node")));
             if (nodes(2) > 0) {
                 lines.add(new Report.Constraint(
-                        "is not expected", nodes(2), "from " + Text.counted(nodes(2), "node") + " whose scraped pages go unread"));
+                        "is not expected",
+                        nodes(2),
+                        "from " + Text.counted(nodes(2), "node") + " whose scraped pages go unread"));
             }
             return new Report.Element(series, nodes(0), Text.counted(nodes(0), "known node"), lines);
         }
 
         String unmet() {
-            return nodes(0) == 0 ? "no known node fits the row" : "the metric arrives from every node that it is expected from";
+            return nodes(0) == 0
+                    ? "no known node fits the row"
+                    : "the metric arrives from every node that it is expected from";
         }
 
         private int nodes(int pattern) {
@@ -271,8 +277,8 @@ final class RuleExplainer {
                     "there is no such alert; of the other rules, try runs only those whose alert type the draft names");
         }
         if (Statistics.class.isAssignableFrom(element.type())) {
-            return Stream.of("the metric arrives, but no series has the labels of " + element.text().replaceFirst("^exists ", "")
-                    + " and a reading in its period");
+            return Stream.of("the metric arrives, but no series has the labels of "
+                    + element.text().replaceFirst("^exists ", "") + " and a reading in its period");
         }
         return rules.all().graph().concluding(element.type().getSimpleName()).stream()
                 .map(RuleOutline::info)

@@ -82,7 +82,8 @@ final class SeenScenario {
                 notes.accept("the scenario has no case in which \"" + name + "\" fires, as "
                         + (own.isEmpty() ? "it has not" : "no small set of readings shows that"));
             }
-            types.forEach(type -> byName.computeIfAbsent(QUIET + type, title -> firstPassing(title, quiet(rule, type, fired))));
+            types.forEach(type ->
+                    byName.computeIfAbsent(QUIET + type, title -> firstPassing(title, quiet(rule, type, fired))));
             allTypes.addAll(types);
         }
         allTypes.stream()
@@ -90,7 +91,8 @@ final class SeenScenario {
                 .forEach(type -> notes.accept("the scenario has no case in which " + type
                         + " stays quiet, as no small set of readings shows that; add one with does_not_fire"));
         if (rules.shown().size() > MAX_RULES) {
-            notes.accept("the scenario has cases only for the first " + MAX_RULES + " of " + rules.shown().size() + " rules");
+            notes.accept("the scenario has cases only for the first " + MAX_RULES + " of "
+                    + rules.shown().size() + " rules");
         }
         return List.copyOf(byName.values());
     }
@@ -117,24 +119,30 @@ final class SeenScenario {
 
     /** The last minutes of some series that the rule reads. */
     private Stream<Case> quiet(RuleInfo rule, String type, List<ReplayedAlert> fired) {
-        QuietSeries quiet = new QuietSeries(rules, rule, fired.stream().filter(alert -> alert.key().alertType().equals(type)).toList());
+        QuietSeries quiet = new QuietSeries(
+                rules,
+                rule,
+                fired.stream()
+                        .filter(alert -> alert.key().alertType().equals(type))
+                        .toList());
         Duration hold = fired.stream()
                 .map(alert -> Duration.between(alert.since(), alert.firedAt()))
                 .max(Comparator.naturalOrder())
                 .orElse(MARGIN);
-        return clusters.stream()
-                .map(MetricExcerpt::excerpt)
-                .flatMap(excerpt -> {
-                    Instant from = excerpt.to().minus(rules.needs().lookBack()).minus(hold).minus(MARGIN);
-                    Map<String, Reading> series = new LinkedHashMap<>();
-                    for (Telemetry one : excerpt.readings()) {
-                        if (one instanceof Reading reading && selection.includes(one) && !one.receivedAt().isBefore(from)) {
-                            series.put(reading.key(), reading);
-                        }
-                    }
-                    return quiet.among(series.values(), MAX_ATTEMPTS)
-                            .map(keys -> new Case(excerpt, one -> keys.contains(one.key()), from, excerpt.to(), type, null));
-                });
+        return clusters.stream().map(MetricExcerpt::excerpt).flatMap(excerpt -> {
+            Instant from =
+                    excerpt.to().minus(rules.needs().lookBack()).minus(hold).minus(MARGIN);
+            Map<String, Reading> series = new LinkedHashMap<>();
+            for (Telemetry one : excerpt.readings()) {
+                if (one instanceof Reading reading
+                        && selection.includes(one)
+                        && !one.receivedAt().isBefore(from)) {
+                    series.put(reading.key(), reading);
+                }
+            }
+            return quiet.among(series.values(), MAX_ATTEMPTS)
+                    .map(keys -> new Case(excerpt, one -> keys.contains(one.key()), from, excerpt.to(), type, null));
+        });
     }
 
     private String firstPassing(String name, Stream<Case> candidates) {

@@ -46,7 +46,9 @@ final class Sparklines {
 
         void add(Reading reading, int part) {
             add(values, part, reading.figure());
-            long millis = last == null ? 0 : Duration.between(last.receivedAt(), reading.receivedAt()).toMillis();
+            long millis = last == null
+                    ? 0
+                    : Duration.between(last.receivedAt(), reading.receivedAt()).toMillis();
             if (millis > 0) {
                 add(rates, part, Math.max(0, CounterStep.growth(last.figure(), reading.figure())) * 1000 / millis);
             }
@@ -88,12 +90,19 @@ final class Sparklines {
     Bars of(List<Object> facts, List<WindowNeeds> windows) {
         for (Object fact : facts) {
             boolean growth = fact instanceof Statistics statistics
-                    && windows.stream().anyMatch(one -> one.usesIncrease() && one.spec().equals(WindowSpec.of(statistics)));
-            List<DoubleSummaryStatistics[]> series = coursesOf(fact).stream().map(one -> one.parts(growth)).toList();
+                    && windows.stream()
+                            .anyMatch(one -> one.usesIncrease() && one.spec().equals(WindowSpec.of(statistics)));
+            List<DoubleSummaryStatistics[]> series =
+                    coursesOf(fact).stream().map(one -> one.parts(growth)).toList();
             if (!series.isEmpty()) {
                 return new Bars(
-                        IntStream.range(0, PARTS).mapToObj(part -> sumOfMeans(series, part)).toList(),
-                        series.stream().mapToDouble(Sparklines::medianSpread).max().orElseThrow());
+                        IntStream.range(0, PARTS)
+                                .mapToObj(part -> sumOfMeans(series, part))
+                                .toList(),
+                        series.stream()
+                                .mapToDouble(Sparklines::medianSpread)
+                                .max()
+                                .orElseThrow());
             }
         }
         return new Bars(List.of(), 0);
@@ -149,9 +158,7 @@ final class Sparklines {
         double span = Math.max(range.getMax() + margin - lowest, Math.abs(range.getMax()) * 1e-9);
         StringBuilder bars = new StringBuilder();
         values.forEach(one -> bars.append(
-                one == null
-                        ? ' '
-                        : BARS.charAt((int) Math.round((one - lowest) / span * (BARS.length() - 1)))));
+                one == null ? ' ' : BARS.charAt((int) Math.round((one - lowest) / span * (BARS.length() - 1)))));
         return bars.toString();
     }
 }

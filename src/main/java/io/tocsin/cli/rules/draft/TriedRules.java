@@ -1,9 +1,5 @@
 package io.tocsin.cli.rules.draft;
 
-import io.tocsin.model.Alert;
-import io.tocsin.model.Recurrence;
-import io.tocsin.model.LostNode;
-import io.tocsin.model.Outage;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.exceptions.ExceptionRow;
 import io.tocsin.evaluate.parse.FactGraph;
@@ -13,6 +9,10 @@ import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.rules.RuleInput;
 import io.tocsin.evaluate.rules.RuleInputs;
 import io.tocsin.evaluate.tables.LimitGroup;
+import io.tocsin.model.Alert;
+import io.tocsin.model.LostNode;
+import io.tocsin.model.Outage;
+import io.tocsin.model.Recurrence;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Severity;
 import java.util.Comparator;
@@ -148,7 +148,8 @@ record TriedRules(RuleSet all, List<RuleInfo> shown, Set<String> running, Map<St
                         .filter(name -> !RuleFolder.isTable(all.ref(name).file()))
                         .map(all::written)
                         .filter(rule -> rule.madeOf() == null && !all.isRouting(rule))
-                        .anyMatch(rule -> all.whyNot(rule.ref().name()).factTypes().contains(Alert.class));
+                        .anyMatch(rule ->
+                                all.whyNot(rule.ref().name()).factTypes().contains(Alert.class));
     }
 
     /** The readings that the running rules need. */

@@ -121,7 +121,7 @@ final class HostAddition {
     /** How to rename a machine that is watched under another name. The commands are offered only if they lose no setting. */
     private Optional<String> renaming(Address.Host host, List<ListedTarget> former, List<SamplePage> fresh) {
         List<String> nodes = former.stream().map(ListedTarget::node).distinct().toList();
-        boolean isName = !KnownTargets.isThisHost(host.host()) && !host.host().matches("[\\d.]+|.*:.*");
+        boolean isName = !KnownTargets.isThisHost(host.host()) && !host.host().matches("[\\d.]++|[^:]*+:.*");
         if (!isName
                 || nodes.size() != 1
                 || nodes.get(0).equalsIgnoreCase(host.host())

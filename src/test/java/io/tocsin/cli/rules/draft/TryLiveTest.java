@@ -3,8 +3,6 @@ package io.tocsin.cli.rules.draft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.stream.Stream;
-import java.util.Map;
 import io.tocsin.Slow;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
@@ -16,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -101,9 +101,14 @@ class TryLiveTest {
             assertThat(answer(tocsin, draft)).contains(expected);
         }
         try (Stream<Path> files = Files.walk(folder)) {
-            String recordings = files.filter(one -> one.endsWith("recordings")).findFirst().orElseThrow().toString();
+            String recordings = files.filter(one -> one.endsWith("recordings"))
+                    .findFirst()
+                    .orElseThrow()
+                    .toString();
 
-            assertThat(LocalAppliance.command(Map.of(), "try", draft.toString(), recordings, "--rules", rules.toString()).all())
+            assertThat(LocalAppliance.command(
+                                    Map.of(), "try", draft.toString(), recordings, "--rules", rules.toString())
+                            .all())
                     .contains(expected);
         }
     }

@@ -62,7 +62,9 @@ class TryTest {
         for (int minute = 0; minute <= 60; minute++) {
             Files.writeString(
                     readings,
-                    "%s,metric,default,%s,%s,%s,%s\n".formatted(BEGIN.plusSeconds(60L * minute), node, metric, atMinute.applyAsInt(minute), pool),
+                    "%s,metric,default,%s,%s,%s,%s\n"
+                            .formatted(
+                                    BEGIN.plusSeconds(60L * minute), node, metric, atMinute.applyAsInt(minute), pool),
                     StandardOpenOption.APPEND);
         }
     }
@@ -272,9 +274,11 @@ class TryTest {
         addSeries("mx-1", "faults", "", minute -> (minute % 40 + 1) * 120);
         Path counter = write("faults.drl", Drafts.on("Window(metric == \"faults\", over == \"5m\", rate > 1)"));
 
-        assertThat(answer(write("heat.drl", Drafts.on("Metric(name == \"heat\", value > 70)")))).containsPattern("[▄▅]{12}");
+        assertThat(answer(write("heat.drl", Drafts.on("Metric(name == \"heat\", value > 70)"))))
+                .containsPattern("[▄▅]{12}");
         assertThat(answer(write("queue.drl", Drafts.on(LONG)))).contains("▁▁▁▁▁▁▁▁▁▃▅█", "▁▁▅▆▆▆▆▆▆▆▆█");
-        assertThat(io.tocsin.cli.output.Json.parse(answer(counter, "-o", "json")).at("/rules/0/alerts/0/values"))
+        assertThat(io.tocsin.cli.output.Json.parse(answer(counter, "-o", "json"))
+                        .at("/rules/0/alerts/0/values"))
                 .hasSize(12)
                 .allMatch(value -> value.asDouble() == 2);
     }
@@ -309,7 +313,9 @@ class TryTest {
     }
 
     private String quietCase(String draft, String type) throws IOException {
-        return Files.readString(folder.resolve(draft + ".scenario.yaml")).split("raise no " + type)[1].split("does_not_fire")[0];
+        return Files.readString(folder.resolve(draft + ".scenario.yaml"))
+                .split("raise no " + type)[1]
+                .split("does_not_fire")[0];
     }
 
     @Test
