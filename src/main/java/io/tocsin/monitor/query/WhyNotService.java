@@ -74,7 +74,8 @@ public final class WhyNotService {
         RuleSet rules = monitor.session().rules();
         RuleInfo rule = find(ruleName, rules);
         WhyNot whyNot = rules.whyNot(rule.ref().name());
-        return WhyNotChain.answer(WhyNotRequest.of(rule, whyNot, node, monitor, rules), whyNot, rules);
+        return WhyNotChain.answer(WhyNotRequest.of(rule, whyNot, node, monitor, rules), whyNot, rules)
+                .put("has_totals", hasTotals(rule.ref().name(), whyNot, rules));
     }
 
     private static boolean hasTotals(String rule, WhyNot whyNot, RuleSet rules) {

@@ -163,7 +163,7 @@ class OutageStoryIT {
         machines.cutOff("db-1");
         awaitOutage(before, "node_failure", "db-1");
         machines.reconnect("db-1");
-        awaitEnd(before, "db-1 was down");
+        awaitEnd(before, "db-1 is back after");
     }
 
     @Test
