@@ -85,6 +85,12 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void stepThatATeamHasTakenExcusesOnlyIfItWasSent() {
+        Night night = KeptNights.read("alert-joins-a-team-that-has-taken-its-step");
+        assertFinds(night, "a returning problem misses a step", without(to("shop-a-phone")));
+    }
+
+    @Test
     void teamKeepsItsClockUnderAWiderCause() {
         row("shop", "shop-chat", step("db-lead", 600, 0));
         quorum = List.of("n1", "n2", "n3");
