@@ -4,7 +4,6 @@ import io.tocsin.api.answer.AnswerLinks.Link;
 import io.tocsin.api.answer.ButtonTokens.Token;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.Failure;
-import io.tocsin.cli.command.Reply;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Headline;
 import io.tocsin.model.Life;
