@@ -62,13 +62,13 @@
     <snakeyaml.version>2.7</snakeyaml.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <oshi.version>7.8.1</oshi.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <sqlite.version>3.55.0.0</sqlite.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <flyway.version>13.13.0</flyway.version>
+    <flyway.version>13.15.0</flyway.version>
     <jdbi.version>3.55.0</jdbi.version>
     <hikari.version>7.1.0</hikari.version>
     <bcrypt.version>0.10.2</bcrypt.version>
