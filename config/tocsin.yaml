@@ -9,7 +9,7 @@
 #   ./tocsin add HOST URL       enters your servers and sites here
 #   ./tocsin add ntfy URL       enters a receiver; also slack, teams and others
 #   ./tocsin check              finds mistakes, with line and column
-#   ./tocsin check --show       prints the settings in force
+#   ./tocsin check --show       prints the active settings
 #   ./tocsin config reference   prints every key
 #
 # The keys are also listed in docs/reference/configuration.md.

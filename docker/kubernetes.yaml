@@ -107,7 +107,7 @@ spec:
         - {name: TOCSIN__ACCOUNTS__SESSION_KEY_FILE, value: /run/secrets/tocsin/session_key}
         - {name: TOCSIN__STORE__PASSWORD_FILE, value: /run/secrets/tocsin/postgres_password}
         - {name: TOCSIN__COLLECT__HOST__ENABLED, value: "false"}
-        # the image and the ConfigMaps alone say which rules are in force
+        # the image and the ConfigMaps alone say which rules are active
         - {name: TOCSIN__RULES__SHARE, value: "false"}
         ports: [{name: http, containerPort: 8626}]
         # a new pod gets requests once it has joined, reaches the database and has rules. It has 30 minutes, as the first

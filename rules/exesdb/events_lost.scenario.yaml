@@ -1,4 +1,4 @@
-description: a store that begins anew on all its members pages until a person resolves the alert
+description: a store that begins again on all its members pages until a person resolves the alert
 cases:
 - name: all members restart empty, the alert outlasts new writes and a restart, and a second loss pages again
   interval: 5s
@@ -13,7 +13,7 @@ cases:
       alerts:
       - alert_type: exesdb_events_lost
         severity: critical
-        message: 'the store orders has lost events: it has begun anew on all its members, after 230 commits'
+        message: 'the store orders has lost events: it has begun again on all its members, after 230 commits'
       notifications: [{receiver: log}, {receiver: slack}, {receiver: pagerduty}]
   - at: 100s
     restart: true
@@ -145,7 +145,7 @@ cases:
       alerts:
       - alert_type: exesdb_events_lost
         state: firing
-        message: 'the store orders has lost events: it has begun anew on all its members, after 230 commits'
+        message: 'the store orders has lost events: it has begun again on all its members, after 230 commits'
 - name: Tocsin restarts while one member returns empty
   interval: 5s
   series:

@@ -91,7 +91,7 @@ END
 }
 
 first_steps() {
-  expect 0 'in force' "sudo tocsin add ntfy $ntfy/team --no-test"
+  expect 0 'has applied the change' "sudo tocsin add ntfy $ntfy/team --no-test"
   expect 0 'ann-phone' "sudo tocsin add ntfy $ntfy/ann --person ann --no-test"
   expect 0 'ann-phone' 'tocsin oncall ways ann ann-phone'
   expect 1 'would never ring again' "sudo tocsin add ntfy $ntfy/team --person ann --no-test"

@@ -571,7 +571,7 @@ public final class Appliance implements AutoCloseable {
         if (settings.origin().isCopy()) {
             LOG.warn(
                     LogFamily.FAILURE,
-                    "⚠️ {} was refused, so the configuration that was last in force is used",
+                    "⚠️ {} was refused, so the last active configuration is used",
                     settings.origin().file());
         }
         settings.mistakes().forEach(mistake -> LOG.error(LogFamily.FAILURE, "❌ {}", mistake));

@@ -67,7 +67,7 @@ final class StartupBanner {
                                         .map(one -> one.getKey() + " " + one.getValue())
                                         .collect(Collectors.joining(", "))
                                 + "), hash " + rules.hash() + ", from " + rulesFrom)
-                .with("Drafts", rules.drafts().isEmpty() ? null : String.join(", ", rules.drafts()) + ": not in force")
+                .with("Drafts", rules.drafts().isEmpty() ? null : String.join(", ", rules.drafts()) + ": not active")
                 .with("Sources", sources(settings))
                 .with(
                         "Clusters",

@@ -128,7 +128,7 @@ final class PersonRoutes {
         if (!isOwn(caller, person)) {
             throw new HttpFault(
                     403,
-                    "the ways of others need the role admin; "
+                    "the contact methods of others need the role admin; "
                             + caller.identity().name() + " has "
                             + caller.identity().role().wire());
         }

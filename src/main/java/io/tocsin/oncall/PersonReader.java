@@ -66,7 +66,7 @@ public final class PersonReader {
                     "is empty, so " + name + " is not notified"
                             + (available.isEmpty()
                                     ? ""
-                                    : " before setting up a way on the page, under How to reach me"));
+                                    : " before setting up a contact method in the web UI, under How to reach me"));
         }
         boolean neverQuiet = QuietHours.NONE.equals(entry.optional("quiet_hours"));
         QuietHours quiet = neverQuiet ? null : defaults.applyTo(quietHours(entry, zone), zone);
@@ -96,7 +96,7 @@ public final class PersonReader {
             if (way == null) {
                 List<String> allowed = USUAL.stream().map(Contact::receiver).toList();
                 entry.problem(
-                        "ways", contact.receiver() + " is not a way" + DidYouMean.hint(contact.receiver(), allowed));
+                        "ways", contact.receiver() + " is not a contact method" + DidYouMean.hint(contact.receiver(), allowed));
             } else if (available.contains(way)) {
                 Contact own = defaults.applyTo(contact.to(way.receiver(name)));
                 ways.add(own);

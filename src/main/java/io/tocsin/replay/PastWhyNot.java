@@ -222,7 +222,7 @@ final class PastWhyNot implements AutoCloseable {
         String hash = monitor.session().rules().hash();
         if (begin.detail() == null) {
             notes.add("an earlier version wrote this recording, so it lacks silences and overrides, and the rules"
-                    + (begin.ruleHash().equals(hash) ? "" : " of that time: these are the rules in force now"));
+                    + (begin.ruleHash().equals(hash) ? "" : " of that time: these are the rules that are active now"));
         } else if (!hash.equals(inForce.hash())) {
             notes.add("the rules have changed since; this is the rule as it was then");
         }

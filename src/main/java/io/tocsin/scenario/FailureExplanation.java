@@ -182,7 +182,7 @@ final class FailureExplanation {
                         || row.selector().onlyNode() == null
                         || node.equals(row.selector().onlyNode()))
                 .limit(MAX_RULES)
-                .map(row -> "the exception at " + row.place() + " may apply: " + FactText.value(row.text()))
+                .map(row -> "the limit exception at " + row.place() + " may apply: " + FactText.value(row.text()))
                 .toList();
     }
 

@@ -80,7 +80,7 @@ public final class GuardCheck {
             if (!edited.guards().containsKey(name)) {
                 run.guard(name, text, "removes");
                 run.problems.add(
-                        new RuleProblem(name, 1, 1, "this guard is removed, and protects no later edit", "", true));
+                        new RuleProblem(name, 1, 1, "this rule guard is removed, and protects no later edit", "", true));
             } else if (!text.equals(edited.guards().get(name))) {
                 run.guard(name, text, "changes");
             }
@@ -92,7 +92,7 @@ public final class GuardCheck {
                     1,
                     Text.counted(run.late.size(), "guard") + " from this one on did not run within "
                             + Text.duration(limit),
-                    "delete or shorten some guards",
+                    "delete or shorten some rule guards",
                     !run.rulesDiffer));
         }
         return run.problems;
@@ -136,11 +136,11 @@ public final class GuardCheck {
             }
             if (rulesDiffer && before.runGuard(file, one).passed()) {
                 String hint = dropped == null
-                        ? "undo the edit, or override the guard with ./tocsin reload --force"
+                        ? "undo the edit, or override the rule guard with ./tocsin reload --force"
                         : "the edit also " + dropped + " this guard, which takes an edit of its own";
                 problems.add(new RuleProblem(file, one.line(), 1, broken(result), hint, false));
             } else if (dropped == null) {
-                String what = "known failure: the guard \"" + one.name() + "\" also fails under the rules in force";
+                String what = "known failure: the rule guard \"" + one.name() + "\" also fails under the active rules";
                 problems.add(new RuleProblem(file, one.line(), 1, what, "it blocks nothing until it has passed", true));
             }
         }
@@ -152,7 +152,7 @@ public final class GuardCheck {
             case "does_not_fire" -> "this edit would bring back a false page: " + name;
             case "fires" -> "this edit would lose a real page: " + name;
             default ->
-                "this edit breaks the guard " + name + ": "
+                "this edit breaks the rule guard " + name + ": "
                         + Text.clean(Text.cut(result.failures().get(0), MAX_FAILURE_LENGTH));
         };
     }

@@ -150,7 +150,7 @@ public final class ScenarioReader {
         boolean guard = flag(keys, "guard");
         boolean knownFailure = flag(keys, "known_failure");
         if (knownFailure && !guard) {
-            problems.add(keys.place("known_failure"), "known_failure: only a guard can be one", "add guard: true");
+            problems.add(keys.place("known_failure"), "known_failure: only a rule guard can be one", "add guard: true");
         }
         return new Scenario(file, text(keys, "description", false), cases, guard, knownFailure);
     }

@@ -130,7 +130,7 @@ public final class SharedDocuments {
                 refused = true;
                 LOG.error(
                         LogFamily.FAILURE,
-                        "❌ a stored {} cannot be put in force ({})",
+                        "❌ a stored {} cannot be activated ({})",
                         store.kind().noun(),
                         fault.getClass().getSimpleName());
             }

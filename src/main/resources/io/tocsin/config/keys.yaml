@@ -188,7 +188,7 @@ configuration:
       watch:
         {type: flag, default: true, skippable: true, about: "reload saved rules and configuration; false: on SIGHUP and ./tocsin reload only"}
       share:
-        {type: flag, default: true, about: "an edit of the rules on one member goes into force on all, through their database; see
+        {type: flag, default: true, about: "an edit of the rules on one member takes effect on all, through their database; see
          ./tocsin help guides/share-rules"}
       zone:
         {type: zone, default: UTC, skippable: true, reload: true, about: "of the hours in rules, routing tables, rotas and maintenance
@@ -510,7 +510,7 @@ configuration:
       zone: {type: zone, example: Europe/Vienna, otherwise: rules.zone, about: of hand-overs and hours}
       calls_for:
         {one_of: [info, warning, critical], default: info, initial: critical, about: "the lowest severity that calls, unless a
-         way has \"if SEVERITY\""}
+         contact method has \"if SEVERITY\""}
       quiet_hours:
         {initial: "22:00-07:00", example: "22:00-07:00", otherwise: none, about: "warnings wait then, by the clock of each person;
          not those about monitoring that has stopped, or without a known severity"}
@@ -531,7 +531,7 @@ configuration:
           phone: {type: phone, example: "+43 660 1234567", about: for sms and call}
           ways:
             {list: or_one, example: [push, sms after 2m, call after 5m every 10m], otherwise: "push, sms after 2m, call after 5m",
-             about: "each until an acknowledgement; \"if critical\" or \"if warning\" at the end of one leaves out lesser alerts"}
+             about: "the contact methods, each until an acknowledgement; \"if critical\" or \"if warning\" at the end of one leaves out lesser alerts"}
           quiet_hours: {example: "22:00-07:00", otherwise: oncall.quiet_hours, about: "warnings wait then; or none"}
           time_zone: {type: zone, example: Asia/Tokyo, otherwise: "oncall.zone if set, else time_zone", about: of hours and messages}
       rotas:

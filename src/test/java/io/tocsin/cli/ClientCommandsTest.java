@@ -758,7 +758,7 @@ class ClientCommandsTest {
                         "",
                         "Watched on web-1:9100 (job node):",
                         "|disk_usage, memory_usage",
-                        "Switched off by exceptions on web-1:9100 (job node):",
+                        "Switched off by limit exceptions on web-1:9100 (job node):",
                         "|cpu_usage");
         assertThat(listed.err()).isEqualTo("job shop: shop.internal does not resolve\n");
     }

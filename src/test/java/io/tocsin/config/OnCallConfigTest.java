@@ -250,7 +250,7 @@ class OnCallConfigTest {
     @CsvSource(delimiter = '|', quoteCharacter = '\'', textBlock = """
             people: {ann: {receivers: [ann-phone soon]}}               | people.ann.receivers: "ann-phone soon" is not a receiver; write its name, or NAME after 5m
             people: {ann: {receivers: [ann-phone after 2h]}}           | people.ann.receivers: 2h is too long; allowed: 0s to 1h
-            people: {ann: {ways: [psuh]}}                              | people.ann.ways: psuh is not a way; did you mean push?
+            people: {ann: {ways: [psuh]}}                              | people.ann.ways: psuh is not a contact method; did you mean push?
             people: {ann: {ways: [push, push after 1m]}}               | people.ann.ways: lists push more than once
             people: {ann: {ways: [push every 10s]}}                    | people.ann.ways: 10s is too short; allowed: 1m to
             people: {ann: {phone: "0660 1234567"}}                     | people.ann.phone: is not a phone number with its country code

@@ -418,7 +418,7 @@ class PastWhyNotTest {
 
         assertThat(answer.getString("says")).contains("usagePercent >= limit(95): is 89.5, 5.5 short");
         assertThat(answer.getJsonArray("notes").getString(0))
-                .contains("an earlier version wrote this recording", "these are the rules in force now");
+                .contains("an earlier version wrote this recording", "these are the rules that are active now");
     }
 
     @ParameterizedTest

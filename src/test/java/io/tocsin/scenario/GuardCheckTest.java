@@ -173,7 +173,7 @@ class GuardCheckTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             guard: true                             | guard: sure           | :1:8: guard: expected true or false
-            guard: true                             | known_failure: true   | only a guard can be one
+            guard: true                             | known_failure: true   | only a rule guard can be one
             2026-03-03T02:00:00+01:00               | yesterday             | begins: expected a time
             step: 30s                               | step: 0s              | step: expected more than 0s
             from: 0s                                | from: 1h              | up to the end of the case, 5m

@@ -128,7 +128,7 @@ public final class AccessControl {
             registry.counter("tocsin_accounts_refused_total").increment();
             log.error(
                     LogFamily.FAILURE,
-                    "❌ the account files have errors; valid lines are in force, accounts on invalid lines are unchanged:"
+                    "❌ the account files have errors; valid lines are active, accounts on invalid lines are unchanged:"
                             + "\n    {}",
                     String.join("\n    ", mistakes));
         }

@@ -155,7 +155,7 @@ public final class AnswerPage {
                 (button ? "Not included: " : "Not acknowledged: ") + DigestAnswers.alerts(left.size()),
                 left,
                 one -> page.item(one.alert(), ", " + one.why()));
-        page.list("In this message and its groups", waiting, one -> page.item(one, ""));
+        page.list("In this message and its alert groups", waiting, one -> page.item(one, ""));
         page.html.append("<p class=\"more\">");
         page.link("Open in Tocsin", "../#/now");
         page.html.append("</p>\n");

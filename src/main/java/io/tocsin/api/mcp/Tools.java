@@ -129,8 +129,8 @@ final class Tools {
                     without("mtta_by_rule", "mttr_by_rule", "mtta_by_node", "mttr_by_node")),
             new Tool(
                     "list_rules",
-                    "Rules in force",
-                    "Lists the names of the rules in force by their file, and marks those that do not run."
+                    "Active rules",
+                    "Lists the names of the active rules by their file, and marks those that do not run."
                             + " If they are too many, it only counts those that run; ask again with q for their names.",
                     List.of(text("q", "Only rules with this text in their name or file, such as redis.")),
                     (api, arguments) -> api.get(API + "/rules", MultiMap.caseInsensitiveMultiMap()),

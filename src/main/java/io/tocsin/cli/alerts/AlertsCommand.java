@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         name = "alerts",
         description = {
             "List open problems, the most urgent first.",
-            "A problem is an alert with its consequences and its group. Exits with 1 if there are none.",
+            "A problem is an alert with its consequences and its alert group. Exits with 1 if there are none.",
             "Pending alerts are only counted, unless --state names them.",
             "With -q, -o json or --state resolved, lists each alert, newest first.",
             "With --since, lists the problems of a period, each with its consequences."

@@ -330,7 +330,7 @@ public final class WhyCommand extends RemoteCommand {
                 rows.add("at its end: " + Json.text(incident, "still_failing"));
             }
             if (incident.path("released_by_guard").asBoolean()) {
-                rows.add("the guard has released it, as it was held back without a reason");
+                rows.add("the page guard has released it, as it was held back without a reason");
             }
             if (!rows.isEmpty()) {
                 heading("related alerts");

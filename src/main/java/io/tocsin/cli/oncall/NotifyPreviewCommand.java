@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "preview",
         description = {
             "Show the messages that receivers would get for an alert, without sending them.",
-            "Uses the configuration file, whether or not it is in force.",
+            "Uses the configuration file, whether or not it is active.",
             "Without an open alert or a running member, it shows a sample alert."
         },
         footer = {"", "Examples:", "  ./tocsin notify preview slack", "  ./tocsin notify preview slack --alert 3f2a"})

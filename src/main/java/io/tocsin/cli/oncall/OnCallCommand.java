@@ -60,7 +60,7 @@ public final class OnCallCommand extends RemoteCommand {
         reply.table(rotas(onCall.path("rotas")));
         for (JsonNode person : onCall.path("people")) {
             if (person.path("receivers").isEmpty()) {
-                reply.note(Json.text(person, "name") + " has no way that works, and is passed over");
+                reply.note(Json.text(person, "name") + " has no contact method that works, and is passed over");
             }
         }
         AwayCommand.warnOfGaps(onCall, api().times(), reply);

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "ring",
         description = {
-            "Test all ways of a person now, and show what became of each.",
+            "Test all contact methods of a person now, and show what became of each.",
             "Those that can respond get a test page, which sounds as a critical alert does.",
             "Exits with 1 if one of them does not reach the person; with --wait, if no response comes."
         },
@@ -42,7 +42,7 @@ final class RingCommand extends RemoteCommand {
         if (limit != null && !awaits) {
             reply.warn(
                     person + " gets no test page, so there is no response to wait for: a page of theirs is unanswered,"
-                            + " or none of their own ways can respond; see ./tocsin help guides/test-pages");
+                            + " or none of their own contact methods can respond; see ./tocsin help guides/test-pages");
         }
         JsonNode shown =
                 awaits ? awaitResponse(begun, limit) : WaysCommand.settled(this, person, begun, RingCommand::results);
@@ -89,7 +89,7 @@ final class RingCommand extends RemoteCommand {
     }
 
     private Table table(JsonNode shown) {
-        Table table = new Table("WAY", "RESULT", "ANSWER");
+        Table table = new Table("METHOD", "RESULT", "ANSWER");
         for (JsonNode one : results(shown)) {
             boolean confirmed = one.path("responded_at").isTextual();
             table.row(

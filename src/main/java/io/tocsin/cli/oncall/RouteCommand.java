@@ -161,7 +161,7 @@ public final class RouteCommand extends CommandGroup {
         private JsonNode fromMember() {
             if (List.of("--rules", "--config", "--set").stream()
                     .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption)) {
-                throw Exit.failure("a running member answers by what it has in force; leave out --live and --url,"
+                throw Exit.failure("a running member answers by its active rules and configuration; leave out --live and --url,"
                         + " or --rules, --config and --set");
             }
             StringJoiner query = new StringJoiner("&", "/api/v1/routes/test?", "");

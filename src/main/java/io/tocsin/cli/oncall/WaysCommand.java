@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** The command {@code oncall ways}. */
 @Command(
         name = "ways",
-        description = {"Show or change how a person is reached.", "Exits with 1 if no way of the person works."},
+        description = {"Show or change how a person is reached.", "Exits with 1 if no contact method of the person works."},
         footer = {
             "",
             "Examples:",
@@ -33,7 +33,7 @@ public final class WaysCommand extends RemoteCommand {
     @Parameters(index = "0", paramLabel = "PERSON", description = "A name under oncall.people.")
     private String person;
 
-    @Parameters(index = "1..*", paramLabel = "WAYS", description = "The ways from now on, separated by commas.")
+    @Parameters(index = "1..*", paramLabel = "METHODS", description = "The contact methods from now on, separated by commas.")
     private List<String> words = List.of();
 
     @Option(names = "--quiet-hours", paramLabel = "HOURS", description = "Such as 22:00-07:00, or none.")
@@ -42,7 +42,7 @@ public final class WaysCommand extends RemoteCommand {
     @Option(names = "--time-zone", paramLabel = "ZONE", description = "Time zone of the quiet hours.")
     private String zone;
 
-    @Option(names = "--reset", description = "Use the ways and quiet hours of the configuration again.")
+    @Option(names = "--reset", description = "Use the contact methods and quiet hours of the configuration again.")
     private boolean reset;
 
     /** The path of a person in the HTTP API. */
@@ -54,7 +54,7 @@ public final class WaysCommand extends RemoteCommand {
     protected int run() {
         boolean changes = !words.isEmpty() || quietHours != null || zone != null;
         if (reset && changes) {
-            throw Exit.failure("--reset: cannot be combined with ways, --quiet-hours or --time-zone");
+            throw Exit.failure("--reset: cannot be combined with contact methods, --quiet-hours or --time-zone");
         }
         JsonNode shown = reset ? api().delete(path(person) + "/ways") : api().get(path(person));
         JsonNode result = changes ? api().post(path(person) + "/ways", choice(shown)) : shown;
@@ -81,7 +81,7 @@ public final class WaysCommand extends RemoteCommand {
     }
 
     private void print(JsonNode shown) {
-        Table table = new Table("WAY", "WHEN", "PROBLEM");
+        Table table = new Table("METHOD", "WHEN", "PROBLEM");
         for (JsonNode way : shown.path("ways")) {
             table.row(name(way), when(way, shown), way.path("problem").isTextual() ? Json.text(way, "problem") : "-");
         }
@@ -99,7 +99,7 @@ public final class WaysCommand extends RemoteCommand {
                         ? "chosen here or on the page; --reset returns to the configuration"
                         : "as in the configuration");
         if (!shown.path("reachable").asBoolean()) {
-            reply.warn("no way works, so " + person + " is passed over");
+            reply.warn("no contact method works, so " + person + " is passed over");
         }
     }
 

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "scenario",
         description = {
-            "Turn a past alert into a guard, a test that later edits must pass.",
+            "Turn a past alert into a rule guard, a test that later edits must pass.",
             "It holds the readings behind the alert, and expects only that the alert fires (real) or does not (noise)."
                     + " It is written to the folder guards below the rules. Existing files are not overwritten."
         },
@@ -96,7 +96,7 @@ final class NewScenarioCommand extends RemoteCommand {
     /** A member may read the folder at any moment, so the file appears whole or not at all. */
     private static void write(Path file, String text) {
         if (Files.exists(file)) {
-            throw Exit.failure("nothing written: " + file + " exists; delete it first to cut it anew");
+            throw Exit.failure("nothing written: " + file + " exists; delete it first to cut it again");
         }
         Path hidden = file.resolveSibling("." + file.getFileName() + ".new");
         try {

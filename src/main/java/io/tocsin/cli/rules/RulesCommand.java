@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rules",
         description = {
-            "List the rules in force, and whether their input has been seen.",
+            "List the active rules, and whether their input has been seen.",
             "list, show and diff read the files and need no running member."
         },
         subcommands = {

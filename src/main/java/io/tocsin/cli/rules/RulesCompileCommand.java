@@ -62,7 +62,7 @@ final class RulesCompileCommand extends Subcommand {
         if (!errors.isEmpty()) {
             throw Exit.negative(Text.counted(errors.size(), "error") + " in the rules; "
                     + (canFallBack
-                            ? "a start takes those that were last in force"
+                            ? "a start takes the last active rules"
                             : "Tocsin may not start until you correct them"));
         }
         int files = compiled.size();
@@ -96,7 +96,7 @@ final class RulesCompileCommand extends Subcommand {
             }
             return !last.isEmpty();
         } catch (StoreException | RuleProblems fault) {
-            reply.warn("the rules that were last in force are not compiled: " + fault.getMessage());
+            reply.warn("the last active rules are not compiled: " + fault.getMessage());
             return false;
         }
     }

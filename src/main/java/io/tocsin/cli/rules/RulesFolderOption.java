@@ -18,7 +18,7 @@ final class RulesFolderOption {
     @Option(
             names = "--rules",
             paramLabel = "DIR",
-            description = "Rules folder. Default: rules, or the rules in force if members share them.")
+            description = "Rules folder. Default: rules, or the active rules if members share them.")
     private Path given;
 
     Path folder() {
@@ -58,13 +58,13 @@ final class RulesFolderOption {
     private RuleSet compile(RuleTree shared, Reply reply) {
         if (!shared.rules()
                 .equals(RuleFolder.read(folder(), false).withoutDrafts().texts())) {
-            reply.warn("this uses the rules in force, from which the folder " + folder()
+            reply.warn("this uses the active rules, from which the folder " + folder()
                     + " differs; run \"tocsin rules pull\" before you edit it");
         }
         try {
             return RuleSet.of(shared.rules());
         } catch (RuleProblems problems) {
-            throw Exit.failure("this version cannot run the rules in force: "
+            throw Exit.failure("this version cannot run the active rules: "
                     + problems.problems().get(0));
         }
     }

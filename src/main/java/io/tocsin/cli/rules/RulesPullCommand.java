@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "pull",
         description = {
-            "Write the rules in force on a member into the rules folder.",
+            "Write a member's active rules into the rules folder.",
             "A copy of each file that is replaced or removed is kept in a hidden folder below it. Drafts stay."
         },
         footer = {"", "Examples:", "  ./tocsin rules pull", "  ./tocsin rules pull --url https://tocsin.example.org"})

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "push",
         description = {
-            "Put the whole rules folder of a member in force on all members, in place of edits made elsewhere.",
+            "Activate the whole rules folder of a member on all members, in place of edits made elsewhere.",
             "Saved files are shared by themselves; this is for files that a member had when it first joined, and for shared rules that are corrupt in the database."
         },
         footer = {"", "Example:", "  ./tocsin rules push"})

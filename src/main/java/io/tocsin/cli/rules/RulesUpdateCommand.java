@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
         description = {
             "Update the default rules, mappings and runbooks in your folders.",
             "Your edits are merged, and deleted files stay away. Changes nothing and exits with 1 if the result would fail"
-                    + " check or a guard, or if the folder is behind the shared rules."
+                    + " check or a rule guard, or if the folder is behind the shared rules."
         },
         footer = {
             "",
@@ -98,7 +98,7 @@ final class RulesUpdateCommand extends RemoteCommand {
         site = new Installation(rules, config.file(null));
         if (copies != null && absolute(copies).startsWith(absolute(rules))) {
             throw Exit.failure(
-                    "--copies " + copies + ": is in the rules folder, where the copies would be in force too");
+                    "--copies " + copies + ": is in the rules folder, where the copies would be active too");
         }
         try {
             defaults = DefaultFiles.shipped();
@@ -113,7 +113,7 @@ final class RulesUpdateCommand extends RemoteCommand {
 
     private int update() throws Exception {
         UpdatePlan plan = plan();
-        plan.ignoredRecords().forEach(why -> reply.warn(why + "; it is ignored, and the update writes it anew"));
+        plan.ignoredRecords().forEach(why -> reply.warn(why + "; it is ignored, and the update writes it again"));
         Optional<Path> interrupted = UpdateWriter.interrupted(site);
         if (plan.changes().isEmpty() && interrupted.isEmpty()) {
             return upToDate(plan);

@@ -69,7 +69,7 @@ record UpdateReport(
                         .map(name -> site.rules().resolve(name).toString())
                         .toList(),
                 "Run \"tocsin rules pull\", and then the update again. If this is an edit of yours that",
-                "is not in force yet, \"tocsin reload\" says why.");
+                "is not active yet, \"tocsin reload\" says why.");
     }
 
     int failsCheck(List<String> errors, Path updated) {
@@ -82,9 +82,9 @@ record UpdateReport(
 
     int breaksGuards(List<RuleProblem> guards, Path updated) {
         return refused(
-                "the new defaults would break a guard",
+                "the new defaults would break a rule guard",
                 lines(guards),
-                "To keep what the guard expects, add the exception that CHANGELOG.md gives for this alert.",
+                "To keep what the guard expects, add the limit exception that CHANGELOG.md gives for this alert.",
                 "Otherwise change or delete the guard. Then run the update again. This shows the details:",
                 "  ./tocsin test --rules " + updated + " "
                         + updated.resolve(guards.get(0).file()));

@@ -83,7 +83,7 @@ public final class CheckCommand extends Subcommand {
             names = "--data",
             paramLabel = "DIR",
             description =
-                    "Data folder with the rotas in force and the known nodes. Default: data, or /var/lib/tocsin for the service.")
+                    "Data folder with the active rotas and the known nodes. Default: data, or /var/lib/tocsin for the service.")
     private Path data;
 
     @Mixin

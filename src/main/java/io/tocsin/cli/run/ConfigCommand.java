@@ -25,7 +25,7 @@ public final class ConfigCommand extends CommandGroup {
             name = "reference",
             description = {
                 "Print every key with its meaning, default and example.",
-                "The output is a valid configuration file. ./tocsin check --show prints the values in force."
+                "The output is a valid configuration file. ./tocsin check --show prints the active values."
             },
             footer = {"", "Example:", "  ./tocsin config reference | less"})
     static final class Reference extends Subcommand {

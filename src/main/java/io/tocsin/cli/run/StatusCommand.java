@@ -367,7 +367,7 @@ public final class StatusCommand extends RemoteCommand {
             note("the edit of this member is refused: ", Json.text(sharing, "refused"));
             note("", Json.text(sharing, "left_out"));
             note("", Json.text(sharing, "common_folder"));
-            note("the shared rules are not in force here: ", Json.text(sharing, "not_followed"));
+            note("the shared rules are not active here: ", Json.text(sharing, "not_followed"));
             note(
                     sharing.path("unpublished").asBoolean()
                             ? "an edit applies on this member only: "

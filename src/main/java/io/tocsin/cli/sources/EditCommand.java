@@ -172,7 +172,7 @@ abstract class EditCommand extends Subcommand {
         if (!output.json() && !output.quiet()) {
             reply.line("");
             if (dryRun || code != 0) {
-                reply.line("With this change in force:");
+                reply.line("Once this change takes effect:");
             }
             (dryRun || code != 0 ? summary.lines() : summary.lines(member(edit))).forEach(reply::line);
         }

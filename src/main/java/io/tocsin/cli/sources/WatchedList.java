@@ -39,7 +39,7 @@ final class WatchedList {
                 lines.add("No rule reads the metrics of " + which + ". Only a failed scrape raises an alert.");
             }
             add(lines, "Watched on " + which + ":", alike.watched);
-            add(lines, "Switched off by exceptions on " + which + ":", alike.switchedOff);
+            add(lines, "Switched off by limit exceptions on " + which + ":", alike.switchedOff);
         });
         return lines.stream().map(Text::clean).toList();
     }

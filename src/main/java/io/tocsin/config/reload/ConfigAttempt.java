@@ -115,10 +115,10 @@ record ConfigAttempt(
                 switch (outcome) {
                     case TAKEN ->
                         "★ configuration reloaded: " + Text.counted(changes().size(), "change");
-                    case UNCHANGED -> "★ configuration rechecked: nothing in force has changed";
+                    case UNCHANGED -> "★ configuration rechecked: no active setting has changed";
                     default ->
                         (waits() ? "⏳ configuration not reloaded yet" : "❌ configuration not reloaded")
-                                + ", the former one stays in force: " + error;
+                                + ", the former one stays active: " + error;
                 });
         add(block, "Mistake", problems);
         add(block, error == null ? "Changed" : "Would change", changes());

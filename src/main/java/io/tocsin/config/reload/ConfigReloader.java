@@ -245,7 +245,7 @@ final class ConfigReloader extends Reloader {
         } catch (IOException fault) {
             LOG.error(
                     LogFamily.FAILURE,
-                    "❌ the next start cannot know which configuration is in force: {}",
+                    "❌ the next start cannot know which configuration is active: {}",
                     Text.clean(FileErrors.text(fault)));
         }
         return attempt;
@@ -276,7 +276,7 @@ final class ConfigReloader extends Reloader {
     private String problem(ConfigAttempt attempt) {
         List<String> leftOut = inForce.origin().leftOut();
         return String.join("", leftOut.stream().map(line -> line + "; ").toList())
-                + "the changed configuration is not in force: " + attempt.refusal();
+                + "the changed configuration is not active: " + attempt.refusal();
     }
 
     private static void log(ConfigAttempt attempt) {

@@ -90,7 +90,7 @@ final class Guards {
                     .judge(new GuardCheck.Version(former, before), new GuardCheck.Version(next, after)).stream()
                             .allMatch(RuleProblem::warning);
         } catch (RuleProblems outdated) {
-            LOG.warn("⚠️ the guards are not checked, as this version cannot run the shared rules");
+            LOG.warn("⚠️ the rule guards are not checked, as this version cannot run the shared rules");
             return true;
         }
     }
@@ -129,7 +129,7 @@ final class Guards {
                         .filter(one -> !one.warning())
                         .toList();
             } catch (RuleProblems outdated) {
-                LOG.warn("⚠️ the guards are not checked, as this version cannot run the rules that were last in force");
+                LOG.warn("⚠️ the rule guards are not checked, as this version cannot run the last active rules");
             }
         }
         if (errors.isEmpty()) {
@@ -152,7 +152,7 @@ final class Guards {
         String document = stored.encode();
         return store.documents(DOCUMENTS).update(member, former -> document).exceptionally(fault -> {
             LOG.warn(
-                    "⚠️ the guards in force cannot be stored, so the next start checks against the former ones: {}",
+                    "⚠️ the active rule guards cannot be stored, so the next start checks against the former ones: {}",
                     fault.getMessage());
             return null;
         });

@@ -109,7 +109,7 @@ public final class Reconfiguration implements AutoCloseable {
         } catch (StartFailure | RuntimeException fault) {
             LOG.error(
                     LogFamily.FAILURE,
-                    "❌ parts of a configuration that has failed are in force until the next reload: {}",
+                    "❌ parts of a configuration that has failed are active until the next reload: {}",
                     Text.clean(Deployments.reason(fault)));
         }
     }

@@ -40,7 +40,7 @@ public record ReloadDecision(Set<Part> heldBack, Objection objection, List<Strin
      * @param leavesNobody whether critical alerts that notify somebody would notify nobody
      */
     record Objection(List<RouteRow> stranded, boolean leavesNobody) {
-        static final String FORCE = "\"tocsin reload --force\" puts it in force anyway";
+        static final String FORCE = "\"tocsin reload --force\" activates it anyway";
 
         /** Whether it looks like half of an edit, such as of a rename, so that the other half may follow at any moment. */
         public boolean waits() {

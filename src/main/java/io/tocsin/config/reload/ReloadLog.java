@@ -72,7 +72,7 @@ final class ReloadLog {
         addRules(block, "Removed", difference.removed(), attempt.before());
         int exceptions = attempt.inForce().exceptions().rows().size();
         if (exceptions + attempt.before().exceptions().rows().size() > 0) {
-            block.with("Exceptions", Text.counted(exceptions, "row") + " in force");
+            block.with("Exceptions", Text.counted(exceptions, "active row"));
         }
         block.with("Scenarios", scenarios(attempt.prepared().scenarios()))
                 .with(
@@ -103,7 +103,7 @@ final class ReloadLog {
     private static void addDrafts(LogBlock block, ReloadAttempt attempt) {
         List<String> drafts = attempt.prepared().rules().drafts();
         if (!drafts.isEmpty()) {
-            block.with("Drafts", String.join(", ", drafts) + ": not in force");
+            block.with("Drafts", String.join(", ", drafts) + ": not active");
         }
     }
 
@@ -121,7 +121,7 @@ final class ReloadLog {
     void tested(ReloadAttempt reload, ReloadAttempt tested) {
         List<RuleProblem> warnings = new ArrayList<>(tested.warnings(folder));
         warnings.removeAll(reload.warnings(folder));
-        LogBlock block = LogBlock.of((warnings.isEmpty() ? "★" : "⚠️") + " scenarios of the rules in force, hash "
+        LogBlock block = LogBlock.of((warnings.isEmpty() ? "★" : "⚠️") + " scenarios of the active rules, hash "
                 + tested.inForce().hash() + ": " + scenarios(tested.prepared().scenarios()));
         addProblems(block, warnings);
         if (warnings.isEmpty()) {
@@ -148,14 +148,14 @@ final class ReloadLog {
     private void unchanged(ReloadAttempt attempt, boolean afterFailure) {
         LogBlock block = LogBlock.of("★ rules rechecked: "
                 + (afterFailure ? "errors fixed, no rule changed" : "no rule changed") + ", hash "
-                + attempt.inForce().hash() + " stays in force");
+                + attempt.inForce().hash() + " stays active");
         addDrafts(block, attempt);
         addProblems(block, attempt.warnings(folder));
         LOG.info(LogFamily.SUCCESS, "{}", block);
     }
 
     private static void heldBack(ReloadAttempt attempt) {
-        String stays = "rules not reloaded%s, hash " + attempt.inForce().hash() + " stays in force: ";
+        String stays = "rules not reloaded%s, hash " + attempt.inForce().hash() + " stays active: ";
         if (attempt.prepared().waits() && attempt.prepared().unshared() != null) {
             LOG.info(LogFamily.ACTION, "⏳ rules checked: {}", attempt.error());
         } else if (attempt.prepared().waits()) {
@@ -170,7 +170,7 @@ final class ReloadLog {
                 ? "; ./tocsin test shows why, ./tocsin reload --force reloads them anyway"
                 : "";
         LogBlock block = LogBlock.of("❌ rules not reloaded: " + attempt.error() + ", hash "
-                + attempt.inForce().hash() + " stays in force" + force);
+                + attempt.inForce().hash() + " stays active" + force);
         addProblems(block, attempt.errors(folder));
         LOG.error(LogFamily.FAILURE, "{}", block);
     }

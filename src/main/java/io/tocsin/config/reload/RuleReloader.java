@@ -304,6 +304,6 @@ final class RuleReloader extends Reloader {
                 settings.cluster(),
                 errors.isEmpty() ? "." : attempt.prepared().errors().get(0).file(),
                 errors.isEmpty() ? 1 : errors.get(0).line(),
-                "changed rules are not in force: " + first);
+                "changed rules are not active: " + first);
     }
 }

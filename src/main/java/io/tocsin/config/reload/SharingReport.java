@@ -25,10 +25,10 @@ record SharingReport(SharingState state) {
 
     private static final String PULL_OR_FORCE =
             "\"tocsin rules pull\" takes the shared version and keeps a copy of yours, and"
-                    + " \"tocsin reload --force\" puts yours in force";
+                    + " \"tocsin reload --force\" activates yours";
 
     private static final String PULL_OR_PUSH =
-            "\"tocsin rules pull\" updates the files, and \"tocsin rules push\" puts them in force";
+            "\"tocsin rules pull\" updates the files, and \"tocsin rules push\" activates them";
 
     /** Why the edit of a merge is refused. */
     static String refusal(RuleMerge merge, FolderOrigin origin, SharingView.Members members) {
@@ -97,7 +97,7 @@ record SharingReport(SharingState state) {
         return names.isEmpty()
                 ? null
                 : "your change of " + listed(names)
-                        + " is not in force: another member has had this version and replaced it,"
+                        + " is not active: another member has had this version and replaced it,"
                         + " so it looks like a late deploy; " + PULL_OR_FORCE;
     }
 
@@ -114,7 +114,7 @@ record SharingReport(SharingState state) {
                 .map(view().ledger().folders()::get)
                 .allMatch(other -> other != null && other.digest().equals(own.digest()));
         return same
-                ? "all members have the same files, but the rules in force differ from them: " + listed(differences())
+                ? "all members have the same files, but the active rules differ from them: " + listed(differences())
                         + "; " + PULL_OR_PUSH
                 : null;
     }
@@ -122,13 +122,13 @@ record SharingReport(SharingState state) {
     /** What deserves an alert if it lasts. */
     String problem() {
         if (refused() != null) {
-            return "changed rules are not in force: " + refused();
+            return "changed rules are not active: " + refused();
         }
         if (state.edit().phase() instanceof LocalEdit.Outdated) {
-            return "changed rules are not in force: their last reload was interrupted; run \"tocsin reload\"";
+            return "changed rules are not active: their last reload was interrupted; run \"tocsin reload\"";
         }
         if (state.lags()) {
-            return "the shared rules are not in force on this member: "
+            return "the shared rules are not active on this member: "
                     + Objects.requireNonNullElse(state.running().cannotFollow(), "see its log");
         }
         if (view().paused() != null && view().members().unavailable() == null) {

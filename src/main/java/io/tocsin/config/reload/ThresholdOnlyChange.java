@@ -156,7 +156,7 @@ final class ThresholdOnlyChange {
                     true);
         }
         String otherwise =
-                changedExceptions ? "fails under the changed exceptions: " : "also fails under the rules in force: ";
+                changedExceptions ? "fails under the changed limit exceptions: " : "also fails under the active rules: ";
         boolean expectsOldNumber = !changedNumbers.isEmpty() && explainedByNumbers(problem.file());
         return new RuleProblem(
                 problem.file(),

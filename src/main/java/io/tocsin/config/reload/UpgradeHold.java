@@ -46,6 +46,6 @@ record UpgradeHold(SharingStep edit, boolean forced) {
                         ? ""
                         : ", as the earlier release on " + SharingReport.listed(olderMembers)
                                 + " may not understand it")
-                + "; it then goes into force by itself";
+                + "; it then takes effect by itself";
     }
 }

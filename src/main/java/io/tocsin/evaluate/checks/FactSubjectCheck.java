@@ -55,7 +55,7 @@ final class FactSubjectCheck {
                 warn(
                         about.at(),
                         "the text " + field + " of " + fact.name()
-                                + " contains a figure, so each figure is another alert, and its hold begins anew",
+                                + " contains a figure, so each figure is another alert, and its hold begins again",
                         "keep the figure in a field of the type double, and word it in the message");
             }
         }

@@ -37,7 +37,7 @@ public final class Alternatives {
                         + " not Alert(…) lets one alert exclude another");
         add(
                 "agenda-group ruleflow-group auto-focus",
-                "leave it out, as all rules are always in force; a rule can build on another by matching its Alert");
+                "leave it out, as all rules are always active; a rule can build on another by matching its Alert");
         add(
                 "activation-group",
                 "write left sides that exclude one another, or give the findings one type: the most severe one wins");

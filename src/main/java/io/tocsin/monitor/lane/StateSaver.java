@@ -226,7 +226,7 @@ final class StateSaver {
             unreadable.increment(problems.size());
             LOG.warn(
                     LogFamily.FAILURE,
-                    "❌ some saved windows and trends of cluster {} cannot be read, and begin anew: {}{}",
+                    "❌ some saved windows and trends of cluster {} cannot be read, and begin again: {}{}",
                     Text.clean(schedule.monitor.cluster()),
                     Text.clean(problems.get(0)),
                     problems.size() == 1 ? "" : ", and " + (problems.size() - 1) + " more");

@@ -120,7 +120,7 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     @Override
     public Future<?> start() {
         Gauge.builder("tocsin_silences_active", silences, this::active)
-                .description("Silences and maintenance windows in force")
+                .description("Active silences and maintenance windows")
                 .register(registry);
         port.serve(context, this);
         vertx.eventBus()

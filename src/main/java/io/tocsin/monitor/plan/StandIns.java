@@ -100,7 +100,7 @@ public final class StandIns {
         withdrawFromPassedOver();
         boolean missed = recipients.misses(before, severity);
         if (before.equals(present)) {
-            withdraw(before, before + " is not notified of this in that way");
+            withdraw(before, before + " is not notified of this by that contact method");
             moveUp(audience, before);
         } else if (!missed && life.tracking().paging().passedOver().contains(present)) {
             // a contact method that works again is no hand-over: nothing says that its person is awake

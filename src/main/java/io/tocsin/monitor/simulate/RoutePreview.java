@@ -191,7 +191,7 @@ public final class RoutePreview {
         rules.exceptions().rows().stream()
                 .filter(row -> row.setsSeverity() && row.selector().selects(finding.alertType(), finding.severity()))
                 .findFirst()
-                .ifPresent(row -> notes.add("This assumes that the alert fires as described. Exceptions such as "
+                .ifPresent(row -> notes.add("This assumes that the alert fires as described. Limit exceptions such as "
                         + row.place() + " may switch it off or change its severity, which ./tocsin why-not shows."));
         cluster.open().stream()
                 .filter(open -> !open.alertType().equals(finding.alertType()))

@@ -270,7 +270,7 @@ final class PhoneReceiver implements Receiver {
                 .compose(notified -> notified
                         ? Future.succeededFuture()
                         : tell(sms.ofNotices(called, logs.clock().instant())))
-                .compose(told -> skipped("nobody is woken for this change; another way tells it"));
+                .compose(told -> skipped("nobody is woken for this change; another contact method tells it"));
     }
 
     private Future<Void> tell(String text) {

@@ -27,7 +27,7 @@ public final class ConfigReference {
             #   Addresses:    Tocsin sends to https://, and to http:// on loopback or with allow_http; probes and scraping take both.
             #   Paths:        relative to the working directory.
             #   Validation:   ./tocsin check reports every mistake with line and column; unknown keys are mistakes.
-            #   Changes:      a saved file without mistakes is in force within seconds where "Needs no restart" stands; the
+            #   Changes:      a saved file without mistakes takes effect within seconds where "Needs no restart" stands; the
             #                 log names the other keys that have changed. See ./tocsin help configuration.
             #
             # Keys without a # show their default, unless their comment names another. The others show an example.

@@ -116,7 +116,7 @@ export function groupProperties(alert) {
   const { likely_cause: likely, led_by: leaderId, released_by_guard: released, still_failing: failing } = alert.incident ?? {};
   return html`${likely ? property('Probably because', link(likely)) : nothing}
     ${leaderId ? property('Grouped with', link(groupOf(alert)?.leader ?? { id: leaderId, text: 'the alert that has paged first' })) : nothing}
-    ${released ? property('Released', 'By the guard, as it was held back without a reason') : nothing}
+    ${released ? property('Released', 'By the page guard, as it was held back without a reason') : nothing}
     ${failing ? property('At its end', inLocalTime(failing)) : nothing}`;
 }
 

@@ -160,7 +160,7 @@ function coverage({ watched, off }, listed) {
   if (!watched) return nothing;
   if (!watched.length && !off.length) return html`<div class="small">No rule reads its metrics. Only a failed scrape raises an alert.</div>`;
   const line = (title, types) => (listed && types.length ? html`<div class="small">${title}: ${types.join(', ')}</div>` : nothing);
-  return html`${line('Watched', watched)}${line('Switched off by exceptions', off)}`;
+  return html`${line('Watched', watched)}${line('Switched off by limit exceptions', off)}`;
 }
 
 /** The programs that run on the node of a scrape target, and that no target is about. */

@@ -35,7 +35,7 @@ export function view() {
       ${response.data ? nothing : html`<section class="panel pad"><p class="muted">${loadingText(response)}</p></section>`}
       ${response.data && !rotas.length ? html`<section class="panel pad"><p class="muted">No rotas. Add one under <code>oncall</code> in the configuration.</p></section>` : nothing}
       ${people.filter(({ receivers }) => !receivers.length).map(({ name }) => html`<p class="tone-warn">
-        <a href=${linkTo('ways', name)}>${name}</a> has no way that works, and is passed over.</p>`)}
+        <a href=${linkTo('ways', name)}>${name}</a> has no contact method that works, and is passed over.</p>`)}
       ${[...gaps, ...rowGaps].slice(0, MOST_GAPS).map((gap) => html`<p class="tone-warn">${gapText(gap)}</p>`)}
       ${rotas.length ? plan(response.data) : nothing}
       ${people.length ? html`<section class="panel pad" aria-labelledby="reached-title"><h2 id="reached-title">When a page last reached them</h2>

@@ -56,7 +56,7 @@ export function view() {
   return html`<div class="ways"><div class="title-line"><h1>${title()}</h1>${canAdminister() ? personChoice(name) : nothing}</div>
     <div class="stack">${person ? html`
       ${person.reachable ? nothing : html`<p class="panel pad tone-crit" role="status">${icon('unhealthy')}
-        No way works yet, so ${person.name} is passed over when on call.</p>`}
+        No contact method works yet, so ${person.name} is passed over when on call.</p>`}
       ${waysPanel(person, mayChange)}
       ${mayChange && person.offered.some(({ way }) => way === 'push') ? pushPanel(person.name) : nothing}
       ${mayChange && person.offered.some(({ way }) => way === 'sms' || way === 'call') ? phonePanel(person) : nothing}
@@ -102,7 +102,7 @@ function waysPanel(person, mayChange) {
     <fieldset ?disabled=${!mayChange || sending}>
       ${person.offered.map((offer) => wayRow(offer, shown.ways, edit))}
       ${quietRow(shown, person, edit)}
-      <p class="small">The first acknowledgement ends all of them. If the first way does not work, the others move up.</p>
+      <p class="small">The first acknowledgement ends all of them. If the first contact method does not work, the others move up.</p>
       ${mayChange ? html`<div class="way-actions"><button class="button primary" data-act="save-ways" ?disabled=${draft !== shown}>Save</button>
         ${person.chosen ? html`<button class="button" type="button" data-act="reset-ways"
           @click=${() => run('ways', person, () => del(`${pathOf(person.name)}/ways`), 'The configuration applies again')}>Use the configuration</button>`
@@ -165,7 +165,7 @@ function save(person, { ways, quiet, zone }) {
       least !== usual && `if ${least}`].filter(Boolean).join(' '));
   const hours = quiet?.join('-') ?? (person.default_quiet_hours ? 'none' : undefined);
   return run('ways', person, () => {
-    if (!texts.length) throw new Error('choose at least one way');
+    if (!texts.length) throw new Error('choose at least one contact method');
     return post(`${pathOf(person.name)}/ways`, { ways: texts, quiet_hours: hours, time_zone: zone });
   }, 'Saved');
 }
@@ -214,7 +214,7 @@ function testPanel(person) {
   return html`<section class="panel pad" aria-labelledby="test-title"><h2 id="test-title">Test</h2><div class="stack">
     <div class="way-actions"><button class="button primary" data-act="ring" ?disabled=${sending}
       @click=${() => run('test', person, () => post(`${pathOf(person.name)}/test`, {}))}>${isMe() ? 'Ring me now' : `Ring ${person.name} now`}</button>
-      <span class="small grow">${test ? `Last test: ${formatTime(test.at, serverNow())}` : 'Uses all saved ways at once, and sounds as a critical alert does.'}</span></div>
+      <span class="small grow">${test ? `Last test: ${formatTime(test.at, serverNow())}` : 'Uses all saved contact methods at once, and sounds as a critical alert does.'}</span></div>
     <ul class="deliveries test-results" aria-live="polite">${test?.results.map((one) => resultLine(one, wayName(one)))}</ul>
     </div>${resultIn('test')}</section>`;
 }

@@ -15,7 +15,7 @@ import { loadingText } from '../ui.js';
 const PATH = '/api/v1/routes/test';
 const REFRESH_MS = 60_000;
 const SEVERITIES = ['critical', 'warning', 'info'];
-const CHANGES = { fired: 'fires', escalated: 'escalates', routed: 'is routed anew', suppressed: 'is suppressed' };
+const CHANGES = { fired: 'fires', escalated: 'escalates', routed: 'is routed again', suppressed: 'is suppressed' };
 
 /** The view. */
 export function view() {

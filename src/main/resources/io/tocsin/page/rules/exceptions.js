@@ -60,7 +60,7 @@ function unknownNode({ node }) {
 export function exceptionTable(rows) {
   if (!rows.length) return nothing;
   return html`<section class="panel pad" aria-labelledby="exceptions-title">
-    <h2 id="exceptions-title">Exceptions <span class="small">the first matching row that sets a value applies</span></h2>
+    <h2 id="exceptions-title">Limit exceptions <span class="small">the first matching row that sets a value applies</span></h2>
     <div class="scroll" tabindex="0" role="region" aria-label="Rows of exceptions"><table class="responsive">
     <thead><tr><th>Row</th>${COLUMNS.map((name) => html`<th>${capitalize(name)}</th>`)}</tr></thead>
     <tbody>${rows.slice(0, MOST_ROWS).map((row) => html`<tr><td class="title">${row.file}:${row.line}</td>

@@ -99,12 +99,12 @@ function lastReload(title, reload) {
 function refusalNotice(reload) {
   if (!reload?.error) return nothing;
   const reasons = reload.problems?.length ? reload.problems.map((problem) => `${problem.file}:${problem.line}: ${problem.what}`) : [reload.error];
-  return notInForce('Changed files are not in force', reasons);
+  return notInForce('Changed files are not active', reasons);
 }
 
 /** Why the configuration in force is not that of the file, or not all of it. */
 function configurationNotices(reload) {
-  if (reload?.error) return notInForce('The changed configuration is not in force', reload.problems.length ? reload.problems : [reload.error]);
+  if (reload?.error) return notInForce('The changed configuration is not active', reload.problems.length ? reload.problems : [reload.error]);
   return reload?.needs_restart.length ? notInForce('These settings need a restart', reload.needs_restart) : nothing;
 }
 
@@ -152,7 +152,7 @@ function apartText(rule) {
 }
 
 function warningNotice(warnings = []) {
-  return notice(`${pluralize(warnings.length, 'warning')} about the rules in force`, warnings,
+  return notice(`${pluralize(warnings.length, 'warning')} about the active rules`, warnings,
     (warning) => html`<code>${warning.file}:${warning.line}</code> ${warning.what}${warning.hint ? `; ${warning.hint}` : ''}`);
 }
 

@@ -305,7 +305,7 @@ class RouteCommandTest {
             team=a team=b         | "team" is given twice
             --at=25:00            | at: found "25:00"; allowed: times such as
             --at=2026-02-30T03:00 | at: found "2026-02-30T03:00"
-            --live                | a running member answers by what it has in force
+            --live                | a running member answers by its active rules and configuration
             """)
     void wrongQuestionIsRefused(String words, String message) {
         Result result = run(words.split(" "));

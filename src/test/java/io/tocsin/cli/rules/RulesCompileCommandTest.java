@@ -35,7 +35,7 @@ class RulesCompileCommandTest {
             Files.writeString(rules.resolve("broken.drl"), "rule \"broken\" when NoSuchFact() then end\n");
             CliFixture.Result result = compile(tocsin.data());
             assertThat(result.code()).isEqualTo(1);
-            assertThat(result.err()).contains("broken.drl:1", "a start takes those that were last in force");
+            assertThat(result.err()).contains("broken.drl:1", "a start takes the last active rules");
             assertThat(compile(unused).err()).contains("may not start");
         }
     }

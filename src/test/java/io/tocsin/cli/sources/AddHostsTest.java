@@ -88,7 +88,7 @@ class AddHostsTest {
                 ✅ wrote tocsin.yaml
                 """);
         assertThat(added.err())
-                .contains("Tocsin has put the change in force", "./tocsin add ntfy URL")
+                .contains("Tocsin has applied the change", "./tocsin add ntfy URL")
                 .doesNotContain("copy");
         String written = site.config();
         assertThat(written.replace("" + webPort, "WEB")).isEqualTo(START + """
@@ -381,7 +381,7 @@ class AddHostsTest {
         site.serve(host, site.nodePort, exchange -> respond(exchange, 200, "text/plain", LINUX + units.get()));
         try (LocalAppliance tocsin =
                 new LocalAppliance(site.home, site.rules).withSkips().start()) {
-            assertThat(run("add " + host + " --url " + tocsin.url()).err()).contains("has put the change in force");
+            assertThat(run("add " + host + " --url " + tocsin.url()).err()).contains("has applied the change");
             tocsin.skipping(120)
                     .untilAsserted(() -> assertThat(tocsin.run("targets").out())
                             .containsPattern(host + " +up ")

@@ -253,7 +253,7 @@ class ReloadVerticleTest {
             result("unchanged");
             assertThat(String.join("\n", log.lines()))
                     .containsSubsequence(
-                            "rules changed, checking: threshold/new.drl", "threshold/new.drl: not in force");
+                            "rules changed, checking: threshold/new.drl", "threshold/new.drl: not active");
         }
         assertThat(activeRules.current().hash()).isEqualTo(before);
         assertThat(hashesAtLanes).isEmpty();
@@ -281,7 +281,7 @@ class ReloadVerticleTest {
         assertThat(first.getInteger("column")).isPositive();
         assertThat(hashesAtLanes).isEmpty();
         await().untilAsserted(() -> assertThat(verdicts.get(verdicts.size() - 1))
-                .contains("changed rules are not in force")
+                .contains("changed rules are not active")
                 .contains(what));
         repaired.run();
         result("unchanged");
@@ -496,7 +496,7 @@ class ReloadVerticleTest {
         write("threshold/memory.scenario.yaml", "cases");
         JsonObject same = result("unchanged");
         assertThat(same.getJsonArray("warnings").getJsonObject(0).getString("what"))
-                .startsWith("also fails under the rules in force: case");
+                .startsWith("also fails under the active rules: case");
         assertThat(verdicts.get(verdicts.size() - 1)).isEqualTo("well");
     }
 
@@ -511,7 +511,7 @@ class ReloadVerticleTest {
         assertThat(refused.getJsonArray("warnings").encode()).contains("names no runbook");
         ask(true);
         write(FILE, RULE.replace("> 85", "> 92"));
-        await().alias("the rules in force have the same problem")
+        await().alias("the active rules have the same problem")
                 .until(
                         this::last,
                         last -> last.getString("trigger").equals("change")

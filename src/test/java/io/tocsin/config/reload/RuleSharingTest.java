@@ -47,7 +47,7 @@ class RuleSharingTest {
         b.save(orders(100));
         assertThat(b.alert()).as("a deploy has two minutes to catch up").isNull();
         assertAllRun(orders(110));
-        assertThat(b.alert()).contains("your change of orders.drl is not in force", "rules pull", "reload --force");
+        assertThat(b.alert()).contains("your change of orders.drl is not active", "rules pull", "reload --force");
         assertThat(a.alert()).isNull();
     }
 

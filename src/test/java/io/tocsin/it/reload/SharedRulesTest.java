@@ -171,8 +171,8 @@ class SharedRulesTest {
         await().untilAsserted(() -> assertThat(second.run("status").out()).contains("files that differ here", LIMITS));
         assertThat(second.run("status").out()).containsPattern("edited on m0:\\d+ at [\\d-]+ [\\d:]+ UTC");
 
-        assertThat(reload(second).out()).contains("not in force, as another member has changed them: " + LIMITS);
-        assertThat(second.run("tune", "depth_high").all()).contains("this uses the rules in force");
+        assertThat(reload(second).out()).contains("not active, as another member has changed them: " + LIMITS);
+        assertThat(second.run("tune", "depth_high").all()).contains("this uses the active rules");
 
         limit(1, 30);
         assertThat(reload(second).out()).contains(LIMITS + " was also changed on m0:");
@@ -225,7 +225,7 @@ class SharedRulesTest {
         assertThat(inForce(second, LIMITS)).as("an unchanged file is no edit").contains(",30,");
 
         limit(1, 20);
-        String leftOut = "your change of " + LIMITS + " is not in force";
+        String leftOut = "your change of " + LIMITS + " is not active";
         PackagedJar.Result result = reload(second);
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.out()).contains("rules not reloaded: " + leftOut, "tocsin reload --force");
@@ -368,7 +368,7 @@ class SharedRulesTest {
         second.stop();
         awaitInForce(List.of(first), ROUTES, "db");
         second.start();
-        await().untilAsserted(() -> assertThat(second.run("status").out()).contains("not in force here", "person db"));
+        await().untilAsserted(() -> assertThat(second.run("status").out()).contains("not active here", "person db"));
         assertThat(inForce(second, ROUTES)).doesNotContain("db");
 
         second.config(both);

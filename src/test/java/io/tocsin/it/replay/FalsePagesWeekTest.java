@@ -119,7 +119,7 @@ class FalsePagesWeekTest {
         assertThat(test.code()).isZero();
         assertThat(nights.run("reload").code()).isZero();
         assertThat(nights.tocsin.output())
-                .contains("known failure: the guard \"memory_usage on db1, Tue 3 Mar 2026 02:03 UTC\"");
+                .contains("known failure: the rule guard \"memory_usage on db1, Tue 3 Mar 2026 02:03 UTC\"");
         return tuesday;
     }
 

@@ -287,7 +287,7 @@ class TuneTablesTest {
         String corrected = nights.run("test", guard.toString()).out();
         Files.writeString(table, TABLE);
         Files.delete(guard);
-        assertThat(corrected).contains("1 passed, 0 failed", "this guard passes now");
+        assertThat(corrected).contains("1 passed, 0 failed", "this rule guard passes now");
     }
 
     @Test

@@ -279,7 +279,7 @@ class PageApplianceCases {
         try (Browser.Tab onPhone = Browser.open(tocsin.url() + "/#/oncall", Browser.Look.PHONE, "ann")) {
             Page phone = onPhone.page();
             phone.getByText("How to reach me").click();
-            assertThat(phone.getByText("No way works yet")).isVisible();
+            assertThat(phone.getByText("No contact method works yet")).isVisible();
 
             phone.locator("[name=phone]").fill("+43 660 1234567");
             phone.locator("[data-act=code-by-sms]").click();

@@ -99,7 +99,7 @@ public final class BackupWriter {
                 saved.addAll(saved(locations, files));
                 if (contents.configInForce() != null) {
                     writer.addConfigInForce(contents.configInForce(), files.get(FileLocations.CONFIG));
-                    saved.add("the configuration that is in force");
+                    saved.add("the active configuration");
                 }
                 writer.finish(version, now);
             }

@@ -101,7 +101,7 @@ public final class RestorePlan {
             FileLocations all =
                     (file == null ? inForce.locations : inForce.locations.orElse(file.locations)).withConfigAside();
             String remark = file == null
-                    ? "the configuration file was missing, so the one that was last in force is restored"
+                    ? "the configuration file was missing, so the last active one is restored"
                     : "the configuration file of the backup does not load, so the last one that did is restored"
                             + aside(all);
             return new RestorePlan(backup, all, false, saved, remark);

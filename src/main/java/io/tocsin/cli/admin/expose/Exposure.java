@@ -318,7 +318,7 @@ public final class Exposure {
     public List<String> nextSteps() {
         List<String> lines = new ArrayList<>();
         if (certificate.origin() == Origin.RENEWED) {
-            lines.add("Browsers ask anew about the certificate, and other machines need a new copy of "
+            lines.add("Browsers ask about the certificate again, and other machines need a new copy of "
                     + certificate.files().cert() + ".");
         }
         Settings settings = edit.loaded().settings();

@@ -38,7 +38,7 @@ record Installation(boolean isService, boolean isContainer, Path secrets) {
             return "sudo systemctl restart tocsin";
         }
         return isContainer
-                ? "let user 10001 read the new files, and create the container anew"
+                ? "let user 10001 read the new files, and create the container again"
                 : "stop it with Ctrl-C, and type ./tocsin run again";
     }
 
@@ -66,7 +66,7 @@ record Installation(boolean isService, boolean isContainer, Path secrets) {
                 throw Exit.failure(List.of(
                         option + " " + file + ": Tocsin runs as " + user
                                 + " and cannot read it, so it would not start.",
-                        "Name a copy, and make that anew at each renewal (./tocsin help guides/lets-encrypt):",
+                        "Name a copy, and make it again at each renewal (./tocsin help guides/lets-encrypt):",
                         "  sudo install -D -o " + user + " -m 600 -t " + secrets.toAbsolutePath() + " " + full));
             }
         } catch (IOException notKnown) {

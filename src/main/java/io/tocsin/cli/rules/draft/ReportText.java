@@ -76,7 +76,7 @@ final class ReportText {
         report.notes().forEach(note -> line(ansi.amber("note") + "  " + Text.clean(note)));
         if (notified) {
             line(ansi.faint(
-                    "\"Would notify\" is for each alert alone, if nobody responds. Causes and groups are left out."));
+                    "\"Would notify\" is for each alert alone, if nobody responds. Causes and alert groups are left out."));
         }
     }
 

@@ -65,7 +65,7 @@ final class ResultText {
         if (result.passed()) {
             line(style.green("✓ ") + title);
             line(style.amber(
-                    "  this guard passes now; delete its line known_failure, so that test fails if it breaks again"));
+                    "  this rule guard passes now; delete its line known_failure, so that test fails if it breaks again"));
         } else {
             line(style.amber("known failure ") + title);
         }

@@ -79,7 +79,7 @@ public final class Tuner {
         requireRulesAndAlerts(alerts);
         if (!present.hash().equals(recorded.ruleHash())) {
             report.note(
-                    "the rules folder differs from the rules that the member has in force; this report is about the folder");
+                    "the rules folder differs from the member's active rules; this report is about the folder");
         }
         try {
             prepare(toTry(alerts));

@@ -145,7 +145,7 @@ public final class UpdateTrial implements AutoCloseable {
             // nothing shows that a guard has failed before, so each failure counts
             return check.judge(after, after).stream()
                     .map(one ->
-                            RuleProblem.error(one.file(), one.line(), 1, "this guard fails under the new rules", ""))
+                            RuleProblem.error(one.file(), one.line(), 1, "this rule guard fails under the new rules", ""))
                     .toList();
         }
     }

@@ -65,8 +65,8 @@ public final class RotaCheck {
             return List.of(ReferenceCheck.warning(
                     loaded,
                     "oncall.rotas.",
-                    "the rotas are not compared with those in force: " + unreadable.getMessage(),
-                    "the log says who comes instead of whom once the file is in force"));
+                    "the rotas are not compared with the active ones: " + unreadable.getMessage(),
+                    "the log says who comes instead of whom once the file takes effect"));
         }
     }
 

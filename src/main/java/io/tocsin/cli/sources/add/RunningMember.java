@@ -77,7 +77,7 @@ public final class RunningMember {
             } else {
                 lines.add(
                         Json.text(result, "result").equals("taken")
-                                ? "Tocsin has put the change in force."
+                                ? "Tocsin has applied the change."
                                 : "The Tocsin at " + api.url() + " sees no change; does it run with another file?");
             }
             JsonNode settled = settledMembers();

@@ -110,7 +110,7 @@ class TryTest {
 
                   would fire now    critical  mx-1: mails wait   ▁▁▁▁▁▁▁▁▁███  since 13:49
                   would have fired  critical  mx-2: mails wait   ▁▁█▁▁▁▁▁▁▁▁▅  13:12, for 10 min
-                  would notify      slack at once""").contains("Causes and groups are left out");
+                  would notify      slack at once""").contains("Causes and alert groups are left out");
         assertThat(answer(draft, "--since", "5m"))
                 .contains("on the last 5 min", "would fire now")
                 .doesNotContain("would have fired", "fill only");
