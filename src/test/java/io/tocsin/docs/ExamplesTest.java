@@ -56,6 +56,19 @@ class ExamplesTest {
                 .contains(String.join("\n", CodeBlocks.lines(Path.of("README.md"), "drl")));
     }
 
+    /** {@code OrdinaryIncidentsTest} compares that transcript with what Tocsin sends. */
+    @Test
+    void theIncidentInTheReadmeIsAllThatThePhoneGets() {
+        List<String> phone = CodeBlocks.read(Path.of("src/test/resources/incidents/postgresql-stops.txt"))
+                .lines()
+                .dropWhile(line -> !line.equals("# Acknowledged at once"))
+                .skip(2)
+                .takeWhile(line -> !line.isEmpty())
+                .filter(line -> !line.matches(" ?\\d+:\\d\\d  (Slack|PagerDuty).*"))
+                .toList();
+        assertThat(CodeBlocks.lines(Path.of("README.md"), "text")).isNotEmpty().isEqualTo(phone);
+    }
+
     @Test
     void everyGuideHasAnExample() throws IOException {
         assertThat(CodeBlocks.pages())
