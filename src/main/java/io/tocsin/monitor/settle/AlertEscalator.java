@@ -109,7 +109,8 @@ public final class AlertEscalator {
         if (life == null || schedule == life.tracking().schedule()) {
             return life;
         }
-        Life following = ((Decision.Changed) alerts.decide(life, new Signal.Reschedule(schedule), now)).life();
+        alerts.step().rescheduled(life);
+Life following = ((Decision.Changed) alerts.decide(life, new Signal.Reschedule(schedule), now)).life();
         alerts.replaceAndStore(following);
         if (!Objects.equals(schedule.delayEnd(), life.tracking().schedule().delayEnd())) {
             alerts.schedule(life.alert().key(), now);
