@@ -43,7 +43,10 @@ public final class ScenarioRunner {
     private final Set<String> missing;
     private final Set<String> receivers = new TreeSet<>(SHIPPED_RECEIVERS);
 
-    private final RuleSet withoutExceptions;
+    /** Those that exist without the site's tables, so that a row which names {@code oncall} changes no default scenario. */
+private final Set<String> receiversOfRules = new TreeSet<>(SHIPPED_RECEIVERS);
+
+private final RuleSet withoutExceptions;
     private final RuleSet withoutSiteTables;
     private final DefaultRouting defaultRouting;
     private final Conversion.Loader site;
@@ -75,6 +78,7 @@ public final class ScenarioRunner {
         this.withoutSiteTables = withoutExceptions.withoutRouteTables();
         this.defaultRouting = new DefaultRouting(withoutSiteTables);
         receivers.addAll(rules.routedReceivers());
+receiversOfRules.addAll(rules.routes().rows().isEmpty() ? receivers : rules.receiversOfRules(true));
     }
 
     /** Opens an empty session, which takes long the first time, so that the times of cases leave it out. */
@@ -271,7 +275,7 @@ public final class ScenarioRunner {
     /** Receivers exist that people of the case have; what rules route to a rota goes there only. */
     private Recipients recipients(Scenario.Case one, RuleSet under) {
         OnCallSettings onCall = one.onCall();
-        Set<String> all = new TreeSet<>(receivers);
+        Set<String> all = new TreeSet<>(under.routes().rows().isEmpty() ? receiversOfRules : receivers);
         for (Scenario.TimedAction action : one.timeline()) {
             if (action.action() instanceof Scenario.UseRoutes routes) {
                 routes.table()
