@@ -285,7 +285,10 @@ public record Digest(List<Notification> notifications, Instant at) {
         if (one.change() == ChangeKind.RESOLVED && one.alert().hasEndedUnconfirmed()) {
             return "closed unconfirmed";
         }
-        return Suppression.isSilenceNotice(one) ? "silenced" : NotificationText.happened(one.change());
+        if (one.change() == ChangeKind.ROUTED) {
+return "open";
+}
+return Suppression.isSilenceNotice(one) ? "silenced" : NotificationText.happened(one.change());
     }
 
     private String count(ChangeKind change, Map<Severity, Integer> severities) {
