@@ -12,7 +12,7 @@ installation:
   windows: []
   handover: 3960
 events:
-- Outage: {span: 03:05:57-03:23:54, nodes: [n2, n4]}
+- Outage: {span: 03:05:57-03:30:00, nodes: [n2, n4]}
 - Answer: {span: 03:07:18, choice: 603}
 - HandBack: {span: 03:07:18, kind: WITHDRAW, choice: 866, lasts: 60}
 - Chosen: {span: 03:07:18, receiver: shop-chat, alert: "nodes_unreachable switch sw1"}

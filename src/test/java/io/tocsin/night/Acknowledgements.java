@@ -118,7 +118,7 @@ final class Acknowledgements {
     boolean mayBePaused(History cause, int at) {
         return manual.transcript.acknowledgements.stream()
                         .anyMatch(
-                                ack -> ack.span().contains(at) && answered(ack).contains(cause))
+                                ack -> (ack.span().contains(at) || ack.span().from() == at) && answered(ack).contains(cause))
                 && manual.standing(cause, at).routes().stream()
                         .allMatch(route -> route.receivers().contains("slack") || StepRules.haveAdded(route))
                 && manual.withConsequences(cause, at).stream()

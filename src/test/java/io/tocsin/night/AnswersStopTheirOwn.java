@@ -28,7 +28,7 @@ final class AnswersStopTheirOwn implements Invariant {
                         && isCovered(manual, acknowledgements, call))
                 .map(call -> Violation.unwanted("an acknowledged alert escalates", call))
                 .findFirst()
-                .or(() -> Problem.of(manual.night).stream()
+                .or(() -> Stream.concat(Problem.of(manual.night).stream(), Problem.ofSeveralServers(manual))
                         .flatMap(problem -> missedStep(manual, acknowledgements, problem).stream())
                         .findFirst());
     }
