@@ -22,3 +22,4 @@ jar --create --no-manifest --file "$version.zip" -C "$folder" .
 java -cp "$jar" ../../java/io/tocsin/ClassSurface.java "$checkout/target/classes" names.txt >"$work/names.txt"
 java -cp "$jar" ../../java/io/tocsin/it/upgrade/PublicSurface.java "$checkout" >>"$work/names.txt"
 cp "$work/names.txt" names.txt
+./addresses.py "$checkout"

@@ -24,6 +24,7 @@ class LinksTest {
     private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$");
     private static final Pattern LINK = Pattern.compile("](?:\\(|: )([^)\\s]+)|(?:href|src)=\"([^\"]+)\"");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+    private static final Pattern FORMER_ANCHOR = Pattern.compile("(?<!`)<a id=\"([^\"]+)\"></a>");
 
     private static final Pattern MENTION = Pattern.compile("docs/(?!runbooks/x\\.md)[\\w/-]+\\.md(#[\\w-]+)?");
 
@@ -49,15 +50,16 @@ class LinksTest {
         return CODE.matcher(CodeBlocks.read(page)).replaceAll("");
     }
 
-    /** The anchors that GitHub gives to the headings of a page. */
-    private static Set<String> anchors(Path page) {
-        return HEADING.matcher(prose(page))
+    /** The anchors that GitHub gives to the headings of a page, and those that the page keeps for old links. */
+    static Set<String> anchors(Path page) {
+        Stream<String> former = FORMER_ANCHOR.matcher(prose(page)).results().map(anchor -> anchor.group(1));
+        Stream<String> present = HEADING.matcher(prose(page))
                 .results()
                 .map(heading -> heading.group(1)
                         .toLowerCase(Locale.ROOT)
                         .replaceAll("[^\\p{L}\\p{N} _-]", "")
-                        .replace(' ', '-'))
-                .collect(Collectors.toSet());
+                        .replace(' ', '-'));
+        return Stream.concat(former, present).collect(Collectors.toSet());
     }
 
     @Test
@@ -156,10 +158,18 @@ class LinksTest {
                 .collect(Collectors.toSet());
         assertThat(below("docs", ".md"))
                 .filteredOn(page -> !page.equals(index) && !page.startsWith("docs/runbooks"))
+                .filteredOn(page -> !ReleasedAddressesTest.hasMoved(page))
                 .hasSizeGreaterThan(20)
                 .filteredOn(page -> !reached.contains(page))
                 .as("pages that neither the index nor one of its overviews links to")
                 .isEmpty();
+    }
+
+    @Test
+    void noPageLinksToOneThatHasMoved() throws IOException {
+        assertThat(pages())
+                .allSatisfy(page ->
+                        assertThat(linkedPages(page)).as("links in %s", page).noneMatch(ReleasedAddressesTest::hasMoved));
     }
 
     private static Stream<Path> linkedPages(Path page) {

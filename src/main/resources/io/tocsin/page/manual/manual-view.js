@@ -130,7 +130,9 @@ function complete(element, attribute) {
 }
 
 function scrollToSection() {
-  const heading = shown?.element.querySelector(`[data-section="${CSS.escape(route.query.get('section') ?? '')}"]`);
+  const heading = shown?.element.querySelector(`[data-section="${CSS.escape(route.query.get('section') ?? '')}"]`)
+    // a former anchor is an element within its heading
+    ?.closest('h1, h2, h3, h4, h5, h6');
   if (!(heading instanceof HTMLElement)) {
     window.scrollTo({ top: 0 });
     return;

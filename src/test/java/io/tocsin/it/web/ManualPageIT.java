@@ -74,6 +74,10 @@ class ManualPageIT {
         page.locator(".manual td a:has-text('redis_logins_refused')").click();
         assertThat(page.locator("[data-section=redis_logins_refused]")).isInViewport();
 
+        page.navigate(address + "#/manual/reference/node-labels?section=when-sources-disagree");
+        assertThat(page.locator("[data-section=share-a-server-between-two-teams]"))
+                .isInViewport();
+
         String markup = "<img src=x onerror=alert(1)>";
         page.locator("#search").fill(markup);
         assertThat(page.locator("h1")).containsText(markup);
