@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * edit, so an edit cannot delete or rewrite the guard that it breaks.
  */
 public final class GuardCheck {
-    @Limit("seconds for all guards at one edit of the rules")
+    @Limit("seconds for all rule guards at one edit of the rules")
     private static final int MAX_SECONDS = 30;
 
     private static final int MAX_FAILURE_LENGTH = 200;

@@ -21,7 +21,7 @@ public final class ExceptionFiles {
     static final List<String> COLUMNS =
             List.of("alert", "severity", "node", "labels", "limit", "hold", "becomes", "comment");
 
-    @Limit("rows of all tables of exceptions")
+    @Limit("rows of all tables of limit exceptions")
     private static final int MOST_ROWS = 5_000;
 
     /** Errors of more rows have one cause, which the first of them show. */

@@ -34,10 +34,10 @@ import java.util.TreeMap;
  * and takes the first in which the alert fires as it does in the recording. For one alert; blocks.
  */
 public final class GuardCutter {
-    @Limit("series in a guard that is cut from an alert")
+    @Limit("series in a rule guard that is cut from an alert")
     private static final int MAX_SERIES = 100;
 
-    @Limit("readings in a guard that is cut from an alert")
+    @Limit("readings in a rule guard that is cut from an alert")
     private static final int MAX_READINGS = 20_000;
 
     /** Shows the normal values before the problem began. */
