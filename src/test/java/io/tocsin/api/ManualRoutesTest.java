@@ -151,6 +151,18 @@ class ManualRoutesTest {
     }
 
     @Test
+    void irregularFormsAndContractionsChangeNoResult() throws Exception {
+        assertThat(values(search("wasn't woken"), "results", "page"))
+                .isNotEmpty()
+                .isEqualTo(values(search("wake"), "results", "page"));
+    }
+
+    @Test
+    void phraseFindsThePageOfItsSynonym() throws Exception {
+        assertThat(values(search("api key"), "results", "page").subList(0, 3)).contains("operations/tokens");
+    }
+
+    @Test
     void markupInASearchOnlySeparatesWords() throws Exception {
         assertThat(search("<b>(gotify)</b> .* \"").bodyAsString())
                 .isEqualTo(search("b gotify b").bodyAsString())

@@ -121,8 +121,10 @@ final class SearchIndex {
 
     /** @param pages reads a page by its name, as the index keeps no text */
     List<Manual.Hit> search(String query, int most, Function<String, ManualPage> pages) {
-        List<Map<String, Double>> words =
-                SearchTerms.of(query).stream().distinct().map(this::meanings).toList();
+        List<Map<String, Double>> words = Stream.concat(
+                        SearchTerms.of(query).stream().distinct().map(this::meanings),
+                        SearchTerms.pairs(query).stream().distinct().map(this::synonymsOfPhrase))
+                .toList();
         double[] scores = new double[names.size()];
         int[] found = new int[names.size()];
         for (Map<String, Double> word : words) {
@@ -159,6 +161,13 @@ final class SearchIndex {
         others.forEach(other -> meanings.put(other, OTHER_WORD * Math.min(rarity(other), rarity(typed))));
         meanings.put(typed, rarity(typed));
         return meanings;
+    }
+
+    /** The terms that mean a phrase, as "disable" means "turn off". Each replaces two words, and so has twice the weight of a synonym. */
+    private Map<String, Double> synonymsOfPhrase(String pair) {
+        return synonyms.getOrDefault(pair, Set.of()).stream()
+                .filter(other -> !other.equals(pair))
+                .collect(Collectors.toMap(other -> other, other -> 2 * OTHER_WORD * rarity(other)));
     }
 
     /** The inverse document frequency. */

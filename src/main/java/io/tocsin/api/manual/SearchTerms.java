@@ -3,6 +3,7 @@ package io.tocsin.api.manual;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /** Turns English text into the terms by which it is found: "Silencing the hosts" has {@code silenc} and {@code host}. */
@@ -12,13 +13,38 @@ final class SearchTerms {
             Set.of(("a about all also am an and any are as at be been but by can could did do does"
                             + " doesn don for from get gets got has have how i if into is isn it its just me my need of or our s should so some"
                             + " t than that the their them then there these they this to tocsin too us use want was way we were what when"
-                            + " where which will with would you your")
+                            + " where which will with would you your aren cannot couldn didn hasn haven ll m re shouldn ve wasn won"
+                            + " cant didnt doesnt dont isnt wont anyone anybody someone somebody something please possible make using"
+                            + " getting had being really")
                     .split(" "));
 
     /** Words that say something only beside another, as in "log in" and "on call". */
     private static final Set<String> PARTICLES = Set.of("in", "no", "not", "off", "on", "out", "up");
 
     private static final List<String> ENDINGS = List.of("ing", "ed", "ment", "ion");
+
+    /** Forms that no ending leads to their word, and words that only look like a form of another. */
+    private static final Map<String, String> STEMS = Map.ofEntries(
+            Map.entry("woke", "wak"),
+            Map.entry("woken", "wak"),
+            Map.entry("sent", "send"),
+            Map.entry("kept", "keep"),
+            Map.entry("ran", "run"),
+            Map.entry("rang", "ring"),
+            Map.entry("lost", "los"),
+            Map.entry("held", "hold"),
+            Map.entry("came", "com"),
+            Map.entry("wrote", "writ"),
+            Map.entry("written", "writ"),
+            Map.entry("broke", "break"),
+            Map.entry("broken", "break"),
+            Map.entry("forgot", "forget"),
+            Map.entry("forgotten", "forget"),
+            Map.entry("died", "die"),
+            Map.entry("people", "person"),
+            Map.entry("https", "https"),
+            Map.entry("setting", "setting"),
+            Map.entry("settings", "setting"));
 
     private SearchTerms() {}
 
@@ -59,6 +85,9 @@ final class SearchTerms {
 
     /** Strips the endings by which forms of a word differ: "notify", "notified" and "notifications" all give {@code notifi}. */
     private static String stem(String word) {
+        if (STEMS.containsKey(word)) {
+            return STEMS.get(word);
+        }
         boolean plural = !word.endsWith("ss") && !word.endsWith("us") && !word.endsWith("is");
         String stem = plural ? without(word, "s", 3) : word;
         for (String ending : ENDINGS) {
