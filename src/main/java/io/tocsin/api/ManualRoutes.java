@@ -53,13 +53,13 @@ final class ManualRoutes {
     }
 
     private void contents(RoutingContext ctx) {
-        Responses.send(
-                ctx,
-                reads.read(() -> JsonObject.of(
-                        "pages",
-                        new JsonArray(manual.contents().stream()
-                                .map(ManualRoutes::json)
-                                .toList()))));
+        Responses.send(ctx, reads.read(() -> {
+            List<String> handbook = manual.handbook();
+            List<JsonObject> pages = manual.contents().stream()
+                    .map(page -> json(page).put("handbook", handbook.contains(page.name())))
+                    .toList();
+            return JsonObject.of("pages", new JsonArray(pages));
+        }));
     }
 
     private void search(RoutingContext ctx) {

@@ -15,10 +15,10 @@ import { showShortcuts } from './shortcuts.js';
 import { promptForName, savedName } from './user-name.js';
 
 const NAVIGATION = [['now', 'Alerts'], ['nodes', 'Nodes'], ['checks', 'Checks'], ['silences', 'Silences'], ['oncall', 'On call'], ['history', 'History'], ['receivers', 'Receivers'], ['rules', 'Rules'], ['diagnostics', 'Diagnostics']];
-/** The page of the manual that explains each view. */
+/** The page of the manual that explains each view. The first screen opens the table of contents, which begins with the handbook. */
 const MANUAL_PAGES = {
   __proto__: null,
-  now: 'guides/first-screen',
+  now: 'README',
   alert: 'reference/web-ui?section=views',
   nodes: 'guides/nodes-and-checks',
   node: 'guides/nodes-and-checks',
@@ -69,7 +69,7 @@ function header() {
     <div class="header-end">
       <span class="connection ${status.ok ? 'tone-ok' : 'tone-crit'}" role="status">${icon(status.icon)}<span>${status.text}</span></span>
       ${user()}
-      <a class="button text" href="#/manual/${MANUAL_PAGES[route.view] ?? MANUAL_PAGES.now}" title="The manual's page about this view" @click=${() => showMenu(false)}>Help</a>
+      <a class="button text" href="#/manual/${MANUAL_PAGES[route.view] ?? MANUAL_PAGES.now}" title="Read and search the manual" @click=${() => showMenu(false)}>Help</a>
       <button class="button text help" aria-label="Keyboard shortcuts" title="Keyboard shortcuts (?)" @click=${showShortcuts}>?</button>
     </div>
   </header>`;

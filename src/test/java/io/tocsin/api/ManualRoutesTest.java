@@ -92,7 +92,8 @@ class ManualRoutesTest {
     @Test
     void contentsFollowTheIndex() throws Exception {
         assertThat(values(api.get("/api/v1/manual/contents"), "pages", "title"))
-                .startsWith("First steps", "Concepts", "Common questions", "Sources")
+                .startsWith("Install and run Tocsin", "First steps", "Concepts")
+                .containsSubsequence("Troubleshooting", "Common questions", "Sources")
                 .contains("Runbooks", "Guides")
                 .doesNotHaveDuplicates();
     }

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.commonmark.node.OrderedList;
 
 /**
  * The pages of the manual, by their {@linkplain ManualPage#name names}. A name is only looked up among the files that the jar lists, so
@@ -60,6 +61,15 @@ public final class Manual {
                 .map(ManualPage.Reference::page)
                 .distinct()
                 .flatMap(name -> page(name).stream())
+                .toList();
+    }
+
+    /** The names of the handbook's pages in reading order, which are those in the numbered lists of the table of contents. */
+    public List<String> handbook() {
+        ManualPage contents = page(INDEX).orElseThrow();
+        return ManualPage.below(contents.document(), OrderedList.class).stream()
+                .flatMap(list -> contents.links(list).stream())
+                .map(ManualPage.Reference::page)
                 .toList();
     }
 

@@ -25,6 +25,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         footer = {
             "",
             "Examples:",
+            "  ./tocsin help handbook",
             "  ./tocsin help silence add",
             "  ./tocsin help forgot password",
             "  ./tocsin help guides/silence",
@@ -60,6 +61,9 @@ public final class HelpCommand extends Subcommand {
             return 0;
         }
         Manual manual = new Manual();
+        if (words.equals(List.of("handbook"))) {
+            return print(manual.page(Manual.INDEX).orElseThrow(), "the-handbook");
+        }
         String[] place = withoutPunctuation(String.join(" ", words)).split("#", 2);
         Optional<ManualPage> page = manual.page(place[0]);
         if (page.isPresent()) {

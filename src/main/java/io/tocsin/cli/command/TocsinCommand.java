@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
             "Exit codes: 0 success; 1 a negative result, such as a failed scenario, an unknown alert, or mistakes that check"
                     + " finds; 2 wrong usage, a configuration with which run cannot start, or no connection.",
             "",
+            "./tocsin help handbook lists the pages to read first, in their order.",
             "./tocsin help COMMAND shows the options of a command, and examples.",
             "./tocsin help WORDS searches the manual, as in ./tocsin help forgot password.",
             "./tocsin --version shows the version."

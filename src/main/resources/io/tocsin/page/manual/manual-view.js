@@ -77,11 +77,17 @@ function address({ page: name, section }) {
 }
 
 function contents() {
-  /** @type {Entry[]} */
-  const entries = [{ page: INDEX, title: 'Contents' }, ...request('/api/v1/manual/contents').data?.pages ?? []];
-  const current = words() ? null : route.id || INDEX;
-  return html`<nav aria-label="Contents of the manual">${entries.map((entry) => html`
-    <a href=${address(entry)} aria-current=${entry.page === current ? 'page' : nothing}>${entry.title}</a>`)}</nav>`;
+  /** @type {(Entry & {handbook: boolean})[]} */
+  const entries = request('/api/v1/manual/contents').data?.pages ?? [];
+  return html`<nav aria-label="Contents of the manual">${contentsLink({ page: INDEX, title: 'Contents' })}
+    <h2>Handbook</h2><ol>${entries.filter((entry) => entry.handbook).map((entry) => html`<li>${contentsLink(entry)}</li>`)}</ol>
+    <h2>Reference</h2>${entries.filter((entry) => !entry.handbook).map(contentsLink)}</nav>`;
+}
+
+/** @param {Entry} entry */
+function contentsLink(entry) {
+  const current = !words() && entry.page === (route.id || INDEX);
+  return html`<a href=${address(entry)} aria-current=${current ? 'page' : nothing}>${entry.title}</a>`;
 }
 
 function results() {

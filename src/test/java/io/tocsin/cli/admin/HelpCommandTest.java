@@ -59,6 +59,15 @@ class HelpCommandTest {
     }
 
     @Test
+    void helpLeadsToTheHandbookAndFromPageToPage() {
+        assertThat(cli.run("help").out()).contains("./tocsin help handbook");
+        assertThat(cli.run("help", "handbook").out())
+                .containsSubsequence("1.", "[install]", "2.", "[guides/first-steps]", "13.", "[guides/write-a-rule]")
+                .doesNotContain("## The reference");
+        assertThat(cli.run("help", "install").out()).contains("Next: First steps [guides/first-steps]");
+    }
+
+    @Test
     void commandComesBeforeThePageOfItsName() {
         assertThat(cli.run("help", "rules")).isEqualTo(cli.run("rules", "--help"));
         assertThat(cli.run("help", "rules.md").out()).startsWith("# Rules\n");

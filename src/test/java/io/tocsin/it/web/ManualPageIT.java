@@ -88,6 +88,12 @@ class ManualPageIT {
         page.locator(".manual nav a:text-is('Contents')").click();
         assertThat(page.locator("h1")).hasText("The Tocsin manual");
         inspect(page, look, "contents");
+
+        assertThat(page.locator(".manual nav ol a").last()).hasText("Troubleshooting");
+        page.locator(".manual nav ol a").first().click();
+        assertThat(page.locator("h1")).hasText("Install and run Tocsin");
+        page.locator(".manual article a").last().click();
+        assertThat(page.locator(".manual nav ol a[aria-current]")).hasText("First steps");
     }
 
     private static void inspect(Page page, Browser.Look look, String name) {
