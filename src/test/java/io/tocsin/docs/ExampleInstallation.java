@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A new installation into which a reader pastes the examples of one page. A block names its file in a comment in its first line,
+ * A new installation into which a reader pastes the examples of some pages. A block names its file in a comment in its first line,
  * and a {@code diff} block edits the file that it names.
  */
 final class ExampleInstallation {
@@ -124,6 +124,11 @@ final class ExampleInstallation {
                 scenarios.stream().filter(file -> Files.exists(Path.of(file))).toList())) {
             assertSucceeds(test);
         }
+    }
+
+    /** Runs {@code test} without a path, which includes the scenarios of the default rules. */
+    void assertAllScenariosPass() {
+        assertSucceeds(List.of("test", "--rules", home + "/rules"));
     }
 
     private void assertSucceeds(List<String> command) {

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The configuration, rules, tables and scenarios that a page shows work together in a new installation. */
+/**
+ * The configuration, rules, tables and scenarios that a page shows work together in a new installation. Those of a page of the
+ * handbook work in the installation that the pages before it have left.
+ */
 class ExamplesTest {
     @TempDir
     private Path home;
@@ -36,11 +39,27 @@ class ExamplesTest {
     @MethodSource("pages")
     @Slow
     void examplesOfAPageCanBePasted(Path page) throws IOException {
-        ExampleInstallation installation = new ExampleInstallation(home);
-        for (Block block : examples(page)) {
-            installation.paste(block);
-        }
+        List<Path> handbook = HandbookTest.pages();
+        pasted(handbook.contains(page) ? handbook.subList(0, handbook.indexOf(page) + 1) : List.of(page))
+                .assertWorks();
+    }
+
+    @Test
+    @Slow
+    void wholeHandbookLeavesAnInstallationThatPassesAllScenarios() throws IOException {
+        ExampleInstallation installation = pasted(HandbookTest.pages());
         installation.assertWorks();
+        installation.assertAllScenariosPass();
+    }
+
+    private ExampleInstallation pasted(List<Path> pages) throws IOException {
+        ExampleInstallation installation = new ExampleInstallation(home);
+        for (Path page : pages) {
+            for (Block block : examples(page)) {
+                installation.paste(block);
+            }
+        }
+        return installation;
     }
 
     @Test
