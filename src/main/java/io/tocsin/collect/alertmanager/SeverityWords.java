@@ -28,7 +28,7 @@ final class SeverityWords {
             log.warn(
                     LogFamily.ACTION,
                     "⚠️ alerts have the severity \"{}\", which counts as a warning; known are critical, page, error, warning,"
-                            + " info and others, see ./tocsin help reference/prometheus-alerts#what-an-alert-becomes",
+                            + " info and others, see ./tocsin help guides/prometheus-alerts#what-an-alert-becomes",
                     Text.clean(Text.cut(word, 80)));
         }
         return known == null ? Severity.WARNING : known;
