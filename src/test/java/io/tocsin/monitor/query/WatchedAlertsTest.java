@@ -3,12 +3,19 @@ package io.tocsin.monitor.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.RuleFiles;
+import io.tocsin.model.CheckResult;
 import io.tocsin.model.Head;
+import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.monitor.MonitorFixture;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +48,24 @@ class WatchedAlertsTest {
         return Stream.of(metrics)
                 .<Reading>map(name -> new Metric(head, name, 1))
                 .toList();
+    }
+
+    @Test
+    void checkOfAnExporterPromisesNoAlertAboutPagesOrSeveralChecks() throws IOException {
+        Map<String, String> texts = new TreeMap<>();
+        for (String name : List.of(
+                "threshold/health_check.drl",
+                "threshold/page_moved.drl",
+                "threshold/page_slow.drl",
+                "quorum/probes_disagree.drl",
+                "cause/behind.drl")) {
+            texts.put(name, Files.readString(Path.of("rules", name)));
+        }
+        Head head = Head.of("default", "db-1", MonitorFixture.START, null);
+        Reading check = new HealthCheck(head, "postgresql", CheckResult.PASS, null, Map.of(), null);
+
+        assertThat(WatchedAlerts.typesOf(new RuleFiles(texts)).apply(List.of(check)))
+                .containsExactly("health_check_failed", "health_check_timeout");
     }
 
     @Test
