@@ -115,6 +115,10 @@ final class PreviewSteps {
         Instant last = time(first);
         Duration every = null;
         for (JsonObject step : later) {
+            // the escalation starts over after a silence, which is no repetition
+            if (step.getString("suppressed") != null && step.getValue("alert").equals(first.getValue("alert"))) {
+                break;
+            }
             if (List.of("change", "alert", "to").stream()
                             .allMatch(key -> step.getValue(key).equals(first.getValue(key)))
                     && step.getString("change").equals(ChangeKind.ESCALATED.wire())) {

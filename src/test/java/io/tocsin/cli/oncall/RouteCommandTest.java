@@ -208,6 +208,14 @@ class RouteCommandTest {
                         "Mon 03:30: nothing is sent, in maintenance patch until 04:00 CET");
     }
 
+    @Test
+    void escalationThatStartsOverAfterMaintenanceIsNoRepetition() {
+        assertThat(lines("team=db", "node=db1", "severity=critical", "--at", "2026-01-04 14:00"))
+                .anyMatch(line -> line.startsWith("Sun 14:05 | escalated after 5m | "))
+                .anyMatch(line -> line.startsWith("Sun 14:15 | escalated after 15m, every 15m until Mon "))
+                .anyMatch(line -> line.startsWith("Mon 04:05 | escalated after 14h5m | "));
+    }
+
     /** All shipped rules, and scraped servers of two teams. */
     private void writeServers() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("rules"))) {

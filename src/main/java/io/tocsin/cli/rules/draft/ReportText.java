@@ -10,6 +10,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Head;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
+import io.tocsin.model.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -236,7 +237,7 @@ final class ReportText {
         }
     }
 
-    private static String sentence(List<Report.Notice> notices) {
+    private String sentence(List<Report.Notice> notices) {
         StringJoiner all = new StringJoiner(", ").setEmptyValue("nobody but the log");
         for (Report.Notice one : notices) {
             Duration after = Text.duration(one.after());
@@ -244,7 +245,8 @@ final class ReportText {
             List<String> to =
                     one.to().stream().filter(name -> !name.equals("log")).toList();
             if (one.suppressed() != null) {
-                all.add("nobody" + when + " (" + one.suppressed() + ")");
+                String why = TimeText.in(one.suppressed(), zone, reply.terminal().clock().instant());
+                all.add("nobody" + when + " (" + why + ")");
             } else if (!to.isEmpty()) {
                 all.add(String.join(" and ", to)
                         + when

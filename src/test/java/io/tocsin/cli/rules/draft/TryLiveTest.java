@@ -13,6 +13,8 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -166,6 +168,19 @@ class TryLiveTest {
 
             assertThat(answer(tocsin, draft)).contains("postmaster (not configured)");
             assertThat(answer(tocsin, "Source(node == \"gone\")")).contains("silent=true");
+        }
+    }
+
+    @Test
+    void plannedSilenceHasAReadableEnd() {
+        try (LocalAppliance tocsin = member("one", false).start()) {
+            send(tocsin, "mx-1", 700);
+            String from = Instant.now().plus(Duration.ofHours(13)).toString();
+            PackagedJar.Result silenced =
+                    tocsin.run("silence", "add", "node=mx-1", "--for", "1h", "--from", from, "-m", "new kernel");
+            assertThat(silenced.code()).as(silenced.all()).isZero();
+
+            assertThat(answer(tocsin, draft)).contains("(silenced").doesNotContainPattern("\\dT\\d\\d:");
         }
     }
 
