@@ -393,6 +393,20 @@ class AddPersonTest {
     }
 
     @Test
+    void personOfATeamIsToldWhichRowReachesTheRota() throws IOException {
+        site.config(NEW + "receivers:\n" + phone("ann", "") + phone("carol", "") + """
+                oncall:
+                  people: {ann: {receivers: [ann-phone]}, carol: {receivers: [carol-phone]}}
+                  rotas: {oncall: {people: [ann]}, dba: {people: [carol]}}
+                """);
+        table("labels,severity,receivers,escalate\nteam=dba,critical,dba,never\nteam=dba,warning,dba,never\n");
+        assertThat(add("carol"))
+                .contains(
+                        "The rota dba gets the critical alerts that match routing/teams.csv:2.",
+                        "A critical alert without labels now goes to ann (ann-phone) at once.");
+    }
+
+    @Test
     void personWhomNoRuleReachesIsAddedWithAWarning() throws IOException {
         site.config(NEW + "receivers:\n" + phone("ops", ""));
         table("receivers,escalate\nops-phone,never\n");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.ServerTimes;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.simulate.PagingRoute;
 import io.tocsin.oncall.DefaultRoute;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -33,6 +35,9 @@ public final class DutySummary {
     private final List<String> rotas;
     private final JsonNode critical;
     private final JsonNode warning;
+
+    /** A line for each rota beside {@code oncall} that a routing table names for critical alerts. */
+    private final List<String> teamRoutes;
 
     /**
      * Runs the rules, so it blocks.
@@ -49,6 +54,22 @@ public final class DutySummary {
                 .toList();
         this.critical = routing.route(rules, Severity.CRITICAL, routing.now());
         this.warning = routing.route(rules, Severity.WARNING, routing.now());
+        this.teamRoutes = rotas.stream()
+                .filter(rota -> !rota.equals(DefaultRoute.ROTA))
+                .flatMap(rota -> teamRoute(rules, rota).stream())
+                .toList();
+    }
+
+    private static Optional<String> teamRoute(RuleSet rules, String rota) {
+        List<String> places = rules.routes().rows().stream()
+                .filter(row -> row.condition().severities().contains(Severity.CRITICAL))
+                .filter(row -> row.target().receivers().contains(rota)
+                        || row.target().steps().stream().anyMatch(step -> step.to().contains(rota)))
+                .map(row -> row.rule().place())
+                .toList();
+        return places.isEmpty()
+                ? Optional.empty()
+                : Optional.of("The rota " + rota + " gets the critical alerts that match " + Rules.some(places) + ".");
     }
 
     /** What {@code route test severity=critical} answers by the files. */
@@ -105,12 +126,13 @@ public final class DutySummary {
     }
 
     private List<String> alerts(JsonNode route) {
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(teamRoutes);
+        String which = rotas.stream().allMatch(DefaultRoute.ROTA::equals) ? "" : " without labels";
         List<String> steps = steps(PagingRoute.of(new JsonObject(route.toString()), routing.logs()));
         if (steps.isEmpty()) {
             lines.add("A critical alert without labels now reaches only the log.");
         } else {
-            lines.add("A critical alert now goes to " + steps.get(0) + ".");
+            lines.add("A critical alert" + which + " now goes to " + steps.get(0) + ".");
             lines.add("If nobody acknowledges it, "
                     + (steps.size() == 1 ? "nobody else gets it." : "it goes to " + steps.get(1) + "."));
         }
@@ -120,14 +142,14 @@ public final class DutySummary {
                 .orElse(null);
         if (first != null) {
             QuietHours quiet = routing.recipients().quietHours(first.receiver(), false);
-            lines.add("A warning reaches the person on duty "
+            lines.add("A warning" + which + " reaches the person on duty "
                     + (first.step().isZero()
                             ? "at once"
                             : "only " + Page.when(first.step()) + " without an acknowledgement")
                     + (quiet == null ? "" : ", and not during " + zoned(quiet))
                     + ".");
         } else if (routing.recipients().hasPeople()) {
-            lines.add("A warning reaches no person.");
+            lines.add("A warning" + which + " reaches no person.");
         }
         Set<String> tested = routing.config().settings().extras().get(OnCallReader.TESTED_ROTAS);
         if (routing.rotasOf(person).stream().anyMatch(tested::contains)) {
