@@ -6,6 +6,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -25,15 +26,18 @@ import java.util.function.Function;
  */
 public record LossesBelow(List<Life> all, List<Life> restating) {
     /**
-     * Finds them. Both lists are empty for any other alert, and for one whose problem is gone, as it stands for no server then.
+     * Finds them. Both lists are empty for any other alert. One whose problem is gone stands for no server, so it has only the first signs
+     * of its return.
      *
      * @param open an open alert by its id; null if there is none
      */
     public static LossesBelow of(Life several, SessionView session, Function<String, Life> open) {
         Alert alert = several.alert();
-        if (!Outage.isAbout(alert) && !NodeLosses.isAboutSeveral(alert)
-                || several.tracking().isNormal()) {
+        if (!Outage.isAbout(alert) && !NodeLosses.isAboutSeveral(alert)) {
             return new LossesBelow(List.of(), List.of());
+        }
+        if (several.tracking().isNormal()) {
+            return new LossesBelow(signsOfReturn(alert, session, open), List.of());
         }
         Set<String> servers = new HashSet<>(session.nodesOf(alert));
         // a large outage lists its latest servers only after a moment
@@ -65,6 +69,20 @@ public record LossesBelow(List<Life> all, List<Life> restating) {
                 .filter(life -> restates(life.alert(), servers))
                 .toList();
         return new LossesBelow(List.copyOf(found.values()), restating);
+    }
+
+    /** The alerts about the checks of its servers, unless the loss of that server is known, and so pages without it. */
+    private static List<Life> signsOfReturn(Alert several, SessionView session, Function<String, Life> open) {
+        return session.nodesOf(several).stream()
+                .map(node -> session.alertsAbout(node).stream()
+                        .map(open)
+                        .filter(life -> life != null && NodeLosses.matters(life.alert()))
+                        .toList())
+                .filter(lives -> lives.stream()
+                        .noneMatch(life -> NodeLosses.isLoss(life.alert().alertType()) && NodeLosses.isPresent(life)))
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(life -> life.alert().id()))
+                .toList();
     }
 
     private static boolean isHeldBack(Alert alert) {
