@@ -71,14 +71,21 @@ final class SharedCauses {
         if (unansweredPages(cause, teams, now).anyMatch(at -> !at.isAfter(now))) {
             return Turn.TEAM;
         }
-        boolean takenOver =
-                teams.values().stream().anyMatch(team -> hasTakenOver(team, ofCause)) && !lacksATeam(cause, teams);
+        // what recovers with the cause has not been taken over by anybody, and escalates on if it returns
+        boolean takenOver = teams.values().stream().anyMatch(team -> hasTakenOver(team, ofCause))
+                && withoutTeam(cause, teams)
+                        .noneMatch(one ->
+                                ofCause.tracking().isNormal() || !one.tracking().isNormal());
         return takenOver ? Turn.NOBODY : Turn.OWN_ROUTE;
     }
 
     /** Whether a cause has a critical consequence for which none of its teams stands. */
     boolean lacksATeam(Alert cause, Map<String, AffectedTeam> teams) {
-        return open.get().stream().anyMatch(life -> isCriticalConsequence(life, cause) && !hasTeam(life, teams));
+        return withoutTeam(cause, teams).anyMatch(one -> !one.tracking().isNormal());
+    }
+
+    private Stream<Life> withoutTeam(Alert cause, Map<String, AffectedTeam> teams) {
+        return open.get().stream().filter(life -> isCriticalConsequence(life, cause) && !hasTeam(life, teams));
     }
 
     /** When quiet hours next release the page of a team, which may change the {@link #turn}; null if they hold none back. */
@@ -146,7 +153,6 @@ final class SharedCauses {
         return Suppression.isConsequence(alert)
                 && alert.severity() == Severity.CRITICAL
                 && alert.state() == AlertState.FIRING
-                && !life.tracking().isNormal()
                 && !alert.suppression().awaitsReading()
                 && (cause.id().equals(alert.suppression().id()) || cause.id().equals(index.causeOf(alert.id())));
     }
