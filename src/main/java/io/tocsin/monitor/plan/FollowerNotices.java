@@ -4,6 +4,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
+import io.tocsin.model.LastWord;
 import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
 import io.tocsin.model.WayKind;
@@ -113,9 +114,14 @@ public final class FollowerNotices {
                 && (notice.news().kind() != ChangeKind.ESCALATED
                         || life.tracking().group().paused())
                 && (notice.audience() == null || notice.audience().team() == null)
-                && (leader == null
-                        || life.tracking().group().paused()
-                        || leader.tracking().heard().contains(notice.receiver()));
+                && (leader == null || life.tracking().group().paused() || knowsLeader(notice.receiver()));
+    }
+
+    /** A receiver whose hours have ended may still take the leader for acknowledged when it no longer is. */
+    private boolean knowsLeader(String receiver) {
+        LastWord word = LastWord.of(leader, receiver);
+        return word != null
+                && (word.kind() != LastWord.Kind.TAKEN || leader.alert().acknowledged());
     }
 
     /** Whether the alert has no incident yet, and the one of its leader is open at all receivers that it would open one at. */
