@@ -17,6 +17,7 @@ import io.tocsin.model.Mentions;
 import io.tocsin.model.Outage;
 import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Rules;
+import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Silence;
@@ -273,8 +274,20 @@ public final class SeveralNodes implements AlertFollower {
         return !alert.acknowledged()
                 && isHeldBy(alert, place)
                 // those whose hours have ended would not get that page
-                && alerts.life(alert.id()).tracking().schedule().left().isEmpty()
+                && !hasChangedItsRoute(alerts.life(alert.id()))
+                && place.tracking().schedule().left().isEmpty()
                 && Set.of(place.alert().id()).containsAll(session.concluded().causes(alert.id()));
+    }
+
+    /** Whether a row has stopped applying to an alert, or hours have brought one, which may have replaced the default routing. */
+    private boolean hasChangedItsRoute(Life life) {
+        Schedule schedule = life.tracking().schedule();
+        return !schedule.left().isEmpty()
+                || session.concluded().targets(life.alert().id()).stream()
+                        .filter(target -> target.delay().isZero())
+                        .map(target -> schedule.row(target.key()))
+                        .anyMatch(row ->
+                                row != null && row.since().isAfter(life.alert().levelSince()));
     }
 
     /** Records the responses to a place that are new, and forgets those that have ended. */
