@@ -286,9 +286,9 @@ public record Digest(List<Notification> notifications, Instant at) {
             return "closed unconfirmed";
         }
         if (one.change() == ChangeKind.ROUTED) {
-return "open";
-}
-return Suppression.isSilenceNotice(one) ? "silenced" : NotificationText.happened(one.change());
+            return "open";
+        }
+        return Suppression.isSilenceNotice(one) ? "silenced" : NotificationText.happened(one.change());
     }
 
     private String count(ChangeKind change, Map<Severity, Integer> severities) {

@@ -96,7 +96,8 @@ public final class PersonReader {
             if (way == null) {
                 List<String> allowed = USUAL.stream().map(Contact::receiver).toList();
                 entry.problem(
-                        "ways", contact.receiver() + " is not a contact method" + DidYouMean.hint(contact.receiver(), allowed));
+                        "ways",
+                        contact.receiver() + " is not a contact method" + DidYouMean.hint(contact.receiver(), allowed));
             } else if (available.contains(way)) {
                 Contact own = defaults.applyTo(contact.to(way.receiver(name)));
                 ways.add(own);

@@ -79,8 +79,8 @@ public final class GuardCheck {
         inForce.guards().forEach((name, text) -> {
             if (!edited.guards().containsKey(name)) {
                 run.guard(name, text, "removes");
-                run.problems.add(
-                        new RuleProblem(name, 1, 1, "this rule guard is removed, and protects no later edit", "", true));
+                run.problems.add(new RuleProblem(
+                        name, 1, 1, "this rule guard is removed, and protects no later edit", "", true));
             } else if (!text.equals(edited.guards().get(name))) {
                 run.guard(name, text, "changes");
             }

@@ -44,9 +44,9 @@ public final class ScenarioRunner {
     private final Set<String> receivers = new TreeSet<>(SHIPPED_RECEIVERS);
 
     /** Those that exist without the site's tables, so that a row which names {@code oncall} changes no default scenario. */
-private final Set<String> receiversOfRules = new TreeSet<>(SHIPPED_RECEIVERS);
+    private final Set<String> receiversOfRules = new TreeSet<>(SHIPPED_RECEIVERS);
 
-private final RuleSet withoutExceptions;
+    private final RuleSet withoutExceptions;
     private final RuleSet withoutSiteTables;
     private final DefaultRouting defaultRouting;
     private final Conversion.Loader site;
@@ -78,7 +78,7 @@ private final RuleSet withoutExceptions;
         this.withoutSiteTables = withoutExceptions.withoutRouteTables();
         this.defaultRouting = new DefaultRouting(withoutSiteTables);
         receivers.addAll(rules.routedReceivers());
-receiversOfRules.addAll(rules.routes().rows().isEmpty() ? receivers : rules.receiversOfRules(true));
+        receiversOfRules.addAll(rules.routes().rows().isEmpty() ? receivers : rules.receiversOfRules(true));
     }
 
     /** Opens an empty session, which takes long the first time, so that the times of cases leave it out. */

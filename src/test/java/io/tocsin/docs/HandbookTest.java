@@ -23,7 +23,9 @@ class HandbookTest {
     }
 
     private static List<MatchResult> entries() {
-        return ENTRY.matcher(CodeBlocks.section(INDEX, "The handbook")).results().toList();
+        return ENTRY.matcher(CodeBlocks.section(INDEX, "The handbook"))
+                .results()
+                .toList();
     }
 
     private static String title(Path page) {
@@ -59,7 +61,8 @@ class HandbookTest {
             Path next = pages.get(i);
             assertThat(lastParagraph(page))
                     .as("the end of %s", page)
-                    .startsWith("**Next:** [" + title(next) + "](" + page.getParent().relativize(next) + ")");
+                    .startsWith("**Next:** [" + title(next) + "]("
+                            + page.getParent().relativize(next) + ")");
         }
         assertThat(lastParagraph(pages.get(pages.size() - 1))).contains("README.md#the-reference");
     }

@@ -168,8 +168,9 @@ class LinksTest {
     @Test
     void noPageLinksToOneThatHasMoved() throws IOException {
         assertThat(pages())
-                .allSatisfy(page ->
-                        assertThat(linkedPages(page)).as("links in %s", page).noneMatch(ReleasedAddressesTest::hasMoved));
+                .allSatisfy(page -> assertThat(linkedPages(page))
+                        .as("links in %s", page)
+                        .noneMatch(ReleasedAddressesTest::hasMoved));
     }
 
     private static Stream<Path> linkedPages(Path page) {

@@ -117,8 +117,8 @@ final class Acknowledgements {
     /** A cause with the default routing pauses while the teams of all its critical consequences have acknowledged, or wait for a delay. */
     boolean mayBePaused(History cause, int at) {
         return manual.transcript.acknowledgements.stream()
-                        .anyMatch(
-                                ack -> (ack.span().contains(at) || ack.span().from() == at) && answered(ack).contains(cause))
+                        .anyMatch(ack -> (ack.span().contains(at) || ack.span().from() == at)
+                                && answered(ack).contains(cause))
                 && manual.standing(cause, at).routes().stream()
                         .allMatch(route -> route.receivers().contains("slack") || StepRules.haveAdded(route))
                 && manual.withConsequences(cause, at).stream()

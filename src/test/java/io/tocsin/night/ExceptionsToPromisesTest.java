@@ -80,22 +80,28 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
-void pauseOfLessThanASecondExcusesNoLevel() {
-assertFinds(KeptNights.read("pause-ends-within-its-second"), "a step is missed", without(to("ops-a-phone")));
-}
+    void pauseOfLessThanASecondExcusesNoLevel() {
+        assertFinds(KeptNights.read("pause-ends-within-its-second"), "a step is missed", without(to("ops-a-phone")));
+    }
 
-@Test
-void pauseOfLessThanASecondDoesNotLeaveThePagerAcknowledged() {
-assertFinds(KeptNights.read("pause-ends-within-its-second"), NOT_SHOWN, without(to("pagerduty").and(between(500, 1800))));
-}
+    @Test
+    void pauseOfLessThanASecondDoesNotLeaveThePagerAcknowledged() {
+        assertFinds(
+                KeptNights.read("pause-ends-within-its-second"),
+                NOT_SHOWN,
+                without(to("pagerduty").and(between(500, 1800))));
+    }
 
-@Test
-void passedAlertTellsARotaOnlyIfItsPageHasCome() {
-assertFinds(KeptNights.read("rota-is-routed-after-its-person-was-paged"), ThreePromises.UNTOLD, without(to("db-b-phone")));
-}
+    @Test
+    void passedAlertTellsARotaOnlyIfItsPageHasCome() {
+        assertFinds(
+                KeptNights.read("rota-is-routed-after-its-person-was-paged"),
+                ThreePromises.UNTOLD,
+                without(to("db-b-phone")));
+    }
 
-@Test
-void defaultPagerWaitsAfterAPauseOnlyForTheNextLevel() {
+    @Test
+    void defaultPagerWaitsAfterAPauseOnlyForTheNextLevel() {
         row("db", "db-chat");
         row("shop", "shop-chat");
         die(600, END, "n12", "n13");

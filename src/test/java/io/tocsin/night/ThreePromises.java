@@ -120,20 +120,24 @@ final class ThreePromises implements Invariant {
             if (!isTaken && isResolvedTheLastWord(inbox, alerts, at)) {
                 return LAST_WORD;
             }
-            if (responses.mayCover(alert, at) || wasPagedBeforeTheShift(name, alert, at)) { return null; }
+            if (responses.mayCover(alert, at) || wasPagedBeforeTheShift(name, alert, at)) {
+                return null;
+            }
             boolean answered = inbox.stream().anyMatch(one -> one.alert().isOpen(at) && isAnswered(one, at));
             return answered ? NOT_SHOWN : UNTOLD;
         }
 
         /** Whether the person who is on call now has an open page for an alert, as a colleague has passed it to them earlier. */
-private boolean wasPagedBeforeTheShift(String name, History alert, int at) {
-return manual.transcript.passedOn.stream()
-.filter(pass -> pass.at() <= at && manual.leadsTo(name, Installation.phone(pass.to()), at))
-.anyMatch(pass -> inbox(pass.to()).stream()
-.anyMatch(page -> page.decidedAt() == pass.at() && page.at() <= at && standsFor(page, alert, List.of(), at)));
-}
+        private boolean wasPagedBeforeTheShift(String name, History alert, int at) {
+            return manual.transcript.passedOn.stream()
+                    .filter(pass -> pass.at() <= at && manual.leadsTo(name, Installation.phone(pass.to()), at))
+                    .anyMatch(pass -> inbox(pass.to()).stream()
+                            .anyMatch(page -> page.decidedAt() == pass.at()
+                                    && page.at() <= at
+                                    && standsFor(page, alert, List.of(), at)));
+        }
 
-private boolean hasIncidentOfACause(List<Message> inbox, History alert, int at) {
+        private boolean hasIncidentOfACause(List<Message> inbox, History alert, int at) {
             return inbox.stream()
                     .anyMatch(one -> manual.mayCause(one.alert(), alert) && thread(one, at) != Thread.ENDED);
         }

@@ -96,15 +96,16 @@ class EditedDefaultsTest {
     }
 
     @Test
-void rowThatNamesOncallFailsNoDefaultScenario() throws Exception {
-texts.put("routing/teams.csv", "labels,receivers\nteam=db,oncall\n");
-try (RuleSet rules = RuleSet.of(texts)) {
-assertThat(failed(new ScenarioRunner(rules), RULES.resolve("cause/quorum_lost.scenario.yaml"))).isEmpty();
-}
-}
+    void rowThatNamesOncallFailsNoDefaultScenario() throws Exception {
+        texts.put("routing/teams.csv", "labels,receivers\nteam=db,oncall\n");
+        try (RuleSet rules = RuleSet.of(texts)) {
+            assertThat(failed(new ScenarioRunner(rules), RULES.resolve("cause/quorum_lost.scenario.yaml")))
+                    .isEmpty();
+        }
+    }
 
-@Test
-void receiverThatTheSiteLacksExcusesNoLostPage() throws Exception {
+    @Test
+    void receiverThatTheSiteLacksExcusesNoLostPage() throws Exception {
         edit("routing/pagerduty.drl", "Alert(state", "Alert(alertType != \"memory_usage\", state");
         try (RuleSet rules = few()) {
             CaseThreads threads = new CaseThreads(Duration.ofMinutes(1));

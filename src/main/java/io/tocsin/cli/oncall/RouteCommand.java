@@ -161,8 +161,9 @@ public final class RouteCommand extends CommandGroup {
         private JsonNode fromMember() {
             if (List.of("--rules", "--config", "--set").stream()
                     .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption)) {
-                throw Exit.failure("a running member answers by its active rules and configuration; leave out --live and --url,"
-                        + " or --rules, --config and --set");
+                throw Exit.failure(
+                        "a running member answers by its active rules and configuration; leave out --live and --url,"
+                                + " or --rules, --config and --set");
             }
             StringJoiner query = new StringJoiner("&", "/api/v1/routes/test?", "");
             labels.forEach(label -> query.add("label=" + ApiClient.encode(label)));

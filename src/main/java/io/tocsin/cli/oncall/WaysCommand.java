@@ -19,7 +19,10 @@ import picocli.CommandLine.Parameters;
 /** The command {@code oncall ways}. */
 @Command(
         name = "ways",
-        description = {"Show or change how a person is reached.", "Exits with 1 if no contact method of the person works."},
+        description = {
+            "Show or change how a person is reached.",
+            "Exits with 1 if no contact method of the person works."
+        },
         footer = {
             "",
             "Examples:",
@@ -33,7 +36,10 @@ public final class WaysCommand extends RemoteCommand {
     @Parameters(index = "0", paramLabel = "PERSON", description = "A name under oncall.people.")
     private String person;
 
-    @Parameters(index = "1..*", paramLabel = "METHODS", description = "The contact methods from now on, separated by commas.")
+    @Parameters(
+            index = "1..*",
+            paramLabel = "METHODS",
+            description = "The contact methods from now on, separated by commas.")
     private List<String> words = List.of();
 
     @Option(names = "--quiet-hours", paramLabel = "HOURS", description = "Such as 22:00-07:00, or none.")

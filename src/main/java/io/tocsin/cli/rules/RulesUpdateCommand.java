@@ -97,8 +97,7 @@ final class RulesUpdateCommand extends RemoteCommand {
         }
         site = new Installation(rules, config.file(null));
         if (copies != null && absolute(copies).startsWith(absolute(rules))) {
-            throw Exit.failure(
-                    "--copies " + copies + ": is in the rules folder, where the copies would be active too");
+            throw Exit.failure("--copies " + copies + ": is in the rules folder, where the copies would be active too");
         }
         try {
             defaults = DefaultFiles.shipped();

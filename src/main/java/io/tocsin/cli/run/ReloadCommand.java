@@ -61,8 +61,8 @@ public final class ReloadCommand extends RemoteCommand {
         }
         List<String> differing = Json.texts(rules.path("differing_files"));
         if (!differing.isEmpty() && !leftOut) {
-            reply.line("  not active, as another member has changed them: "
-                    + Text.cut(String.join(", ", differing), 200));
+            reply.line(
+                    "  not active, as another member has changed them: " + Text.cut(String.join(", ", differing), 200));
             reply.line("  \"tocsin rules pull\" updates your files, and \"tocsin rules push\" activates them");
         }
         rules.path("problems").forEach(one -> reply.line(place(one) + text(one)));

@@ -40,8 +40,8 @@ record AddressRoutes(
         String name = ctx.pathParam("id");
         Set<String> names = new TreeSet<>(configured.get());
         if (!names.contains(name)) {
-            throw HttpFault.notFound("there is no active webhook " + HttpFault.quoted(name)
-                    + " below collect.webhooks" + (names.isEmpty() ? "" : DidYouMean.hint(name, names)));
+            throw HttpFault.notFound("there is no active webhook " + HttpFault.quoted(name) + " below collect.webhooks"
+                    + (names.isEmpty() ? "" : DidYouMean.hint(name, names)));
         }
         Responses.send(
                 ctx,

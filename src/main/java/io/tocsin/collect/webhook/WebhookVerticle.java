@@ -143,7 +143,8 @@ public final class WebhookVerticle extends VerticleBase {
 
     /** The entry may have a mistake, or may not have reached this member yet, so the sender is to try again. */
     private Future<JsonObject> unconfigured(String name) {
-        String reason = "it is not among the active entries of collect.webhooks, but a service still posts to its address";
+        String reason =
+                "it is not among the active entries of collect.webhooks, but a service still posts to its address";
         return refuse(
                 WebhookMessage.refusal(name, Map.of(WebhookAlert.LABEL, name), reason),
                 new HttpFault(Failure.BUSY, "refused", "the webhook " + name + " is not configured at present"));

@@ -155,8 +155,9 @@ final class ThresholdOnlyChange {
                     "change it too if the rule stays disabled",
                     true);
         }
-        String otherwise =
-                changedExceptions ? "fails under the changed limit exceptions: " : "also fails under the active rules: ";
+        String otherwise = changedExceptions
+                ? "fails under the changed limit exceptions: "
+                : "also fails under the active rules: ";
         boolean expectsOldNumber = !changedNumbers.isEmpty() && explainedByNumbers(problem.file());
         return new RuleProblem(
                 problem.file(),

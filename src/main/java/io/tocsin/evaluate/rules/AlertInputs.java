@@ -47,7 +47,8 @@ public record AlertInputs(String alertType, Severity severity, List<List<RuleInp
         Map<String, List<RuleInput>> inputs = RuleInputs.of(files);
         files.outlines().stream()
                 .filter(rule -> files.graph().patterns(rule).anyMatch(AlertInputs::needsOtherFact)
-                        || judgesProbes(rule, inputs.getOrDefault(rule.info().ref().name(), List.of())))
+                        || judgesProbes(
+                                rule, inputs.getOrDefault(rule.info().ref().name(), List.of())))
                 .forEach(rule -> inputs.remove(rule.info().ref().name()));
         List<AlertInputs> all = new ArrayList<>();
         for (RaisedAlert raised : files.raised()) {
@@ -70,7 +71,8 @@ public record AlertInputs(String alertType, Severity severity, List<List<RuleInp
      */
     private static boolean judgesProbes(RuleOutline rule, List<RuleInput> inputs) {
         boolean anyCheck = inputs.stream()
-                .allMatch(input -> input.type() == HealthCheck.class && input.selectors().isEmpty());
+                .allMatch(input ->
+                        input.type() == HealthCheck.class && input.selectors().isEmpty());
         long checks = rule.patterns().stream()
                 .filter(pattern -> pattern.type() == HealthCheck.class && pattern.role() != Role.NOT)
                 .count();

@@ -109,8 +109,8 @@ public final class StepBuilder {
     /** Where the routes stood before they escalated in this step. */
     private final Map<RouteId, StepProgress> beforeEscalation = new HashMap<>();
 
-/** By the id of an alert, its schedule before its rows changed in this step. */
-private final Map<String, Schedule> formerSchedules = new HashMap<>();
+    /** By the id of an alert, its schedule before its rows changed in this step. */
+    private final Map<String, Schedule> formerSchedules = new HashMap<>();
 
     /** @param team null for the alert's own route */
     private record RouteId(String alertId, String team) {}
@@ -192,18 +192,18 @@ private final Map<String, Schedule> formerSchedules = new HashMap<>();
     }
 
     /** Notes the schedule of an alert whose rows are about to change. */
-public void rescheduled(Life life) {
-if (!life.tracking().schedule().rows().isEmpty()) {
-formerSchedules.put(life.alert().id(), life.tracking().schedule());
-}
-}
+    public void rescheduled(Life life) {
+        if (!life.tracking().schedule().rows().isEmpty()) {
+            formerSchedules.put(life.alert().id(), life.tracking().schedule());
+        }
+    }
 
-/** The schedule that an alert had before its rows last changed in this step; one without rows if they have not. */
-public Schedule formerSchedule(String alertId) {
-return formerSchedules.getOrDefault(alertId, Schedule.NONE);
-}
+    /** The schedule that an alert had before its rows last changed in this step; one without rows if they have not. */
+    public Schedule formerSchedule(String alertId) {
+        return formerSchedules.getOrDefault(alertId, Schedule.NONE);
+    }
 
-/** Notes the rules and rows by which a cause has escalated for an affected team. */
+    /** Notes the rules and rows by which a cause has escalated for an affected team. */
     public void escalatedForTeam(String causeId, Map<Escalation, String> rules) {
         escalations.computeIfAbsent(causeId, any -> new LinkedHashMap<>()).putAll(rules);
     }

@@ -110,7 +110,7 @@ public final class AlertEscalator {
             return life;
         }
         alerts.step().rescheduled(life);
-Life following = ((Decision.Changed) alerts.decide(life, new Signal.Reschedule(schedule), now)).life();
+        Life following = ((Decision.Changed) alerts.decide(life, new Signal.Reschedule(schedule), now)).life();
         alerts.replaceAndStore(following);
         if (!Objects.equals(schedule.delayEnd(), life.tracking().schedule().delayEnd())) {
             alerts.schedule(life.alert().key(), now);

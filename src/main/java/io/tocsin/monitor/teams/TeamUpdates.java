@@ -185,7 +185,7 @@ public final class TeamUpdates {
                 if (!runs) {
                     if (before == null) {
                         team = withFormerRowsOfCause(team);
-team = team.with(escalations.afterGap(team.schedule(), sample.alert(), now));
+                        team = team.with(escalations.afterGap(team.schedule(), sample.alert(), now));
                         team = steps.withLateSteps(
                                 team,
                                 sample,
@@ -398,19 +398,23 @@ team = team.with(escalations.afterGap(team.schedule(), sample.alert(), now));
         }
 
         /** A row that has applied to the cause itself keeps its times, as when a server of another team joins an outage. */
-private AffectedTeam withFormerRowsOfCause(AffectedTeam team) {
-Schedule former = alerts.step().formerSchedule(alert.id());
-Schedule schedule = team.schedule();
-for (RowTarget target : rows(team.route().consequenceId())) {
-Schedule.Row row = former.row(target.key());
-if (row != null && !row.waits() && !row.isOfRule() && !ownRows.contains(row.key()) && schedule.row(row.key()) == null) {
-schedule = schedule.joining(row, former);
-}
-}
-return team.with(schedule);
-}
+        private AffectedTeam withFormerRowsOfCause(AffectedTeam team) {
+            Schedule former = alerts.step().formerSchedule(alert.id());
+            Schedule schedule = team.schedule();
+            for (RowTarget target : rows(team.route().consequenceId())) {
+                Schedule.Row row = former.row(target.key());
+                if (row != null
+                        && !row.waits()
+                        && !row.isOfRule()
+                        && !ownRows.contains(row.key())
+                        && schedule.row(row.key()) == null) {
+                    schedule = schedule.joining(row, former);
+                }
+            }
+            return team.with(schedule);
+        }
 
-/** A row that an edit gives several teams at once has one schedule too, that of the team which was affected first. */
+        /** A row that an edit gives several teams at once has one schedule too, that of the team which was affected first. */
         private void shareNewRows(List<AffectedTeam> begun) {
             List<AffectedTeam> earlier = new ArrayList<>();
             begun.sort(Comparator.comparing(team -> StepProgress.of(team).origin()));

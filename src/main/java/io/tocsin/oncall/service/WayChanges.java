@@ -138,7 +138,8 @@ final class WayChanges implements WayRequests {
                         name + " is not set up for " + person.name() + DidYouMean.hint(name, allowed));
             }
             if (contacts.stream().anyMatch(one -> one.receiver().equals(receiver))) {
-                throw new IllegalArgumentException("lists " + name + " more than once; every 10m repeats a contact method");
+                throw new IllegalArgumentException(
+                        "lists " + name + " more than once; every 10m repeats a contact method");
             }
             contacts.add(written.to(receiver));
         }

@@ -252,8 +252,7 @@ class ReloadVerticleTest {
             write("threshold/new.drl", "// draft: set the numbers\n" + RULE.replace("rule \"", "rule \"another "));
             result("unchanged");
             assertThat(String.join("\n", log.lines()))
-                    .containsSubsequence(
-                            "rules changed, checking: threshold/new.drl", "threshold/new.drl: not active");
+                    .containsSubsequence("rules changed, checking: threshold/new.drl", "threshold/new.drl: not active");
         }
         assertThat(activeRules.current().hash()).isEqualTo(before);
         assertThat(hashesAtLanes).isEmpty();

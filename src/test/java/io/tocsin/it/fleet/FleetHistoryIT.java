@@ -195,8 +195,8 @@ class FleetHistoryIT {
             assertThat(Files.readAllLines(csv)).hasSize(3);
 
             page.locator("button:text-is('Weekend')").press("Enter");
-// the links get the period with the next frame
-assertThat(page.locator("button:text-is('Weekend')")).hasAttribute("aria-pressed", "true");
+            // the links get the period with the next frame
+            assertThat(page.locator("button:text-is('Weekend')")).hasAttribute("aria-pressed", "true");
             page.locator(".parts a:text-is('Who was woken')").press("Enter");
             Locator pages = page.locator("[aria-labelledby=pages-title] .past > li");
             assertThat(pages.locator("b")).hasText(new String[] {"ann", "cem", "cem"});

@@ -76,8 +76,9 @@ final class ReportText {
         report.warnings().forEach(warning -> reply.styled(ansi.amber(Text.clean(warning))));
         report.notes().forEach(note -> line(ansi.amber("note") + "  " + Text.clean(note)));
         if (notified) {
-            line(ansi.faint(
-                    "\"Would notify\" is for each alert alone, if nobody responds. Causes and alert groups are left out."));
+            line(
+                    ansi.faint(
+                            "\"Would notify\" is for each alert alone, if nobody responds. Causes and alert groups are left out."));
         }
     }
 
@@ -245,7 +246,8 @@ final class ReportText {
             List<String> to =
                     one.to().stream().filter(name -> !name.equals("log")).toList();
             if (one.suppressed() != null) {
-                String why = TimeText.in(one.suppressed(), zone, reply.terminal().clock().instant());
+                String why = TimeText.in(
+                        one.suppressed(), zone, reply.terminal().clock().instant());
                 all.add("nobody" + when + " (" + why + ")");
             } else if (!to.isEmpty()) {
                 all.add(String.join(" and ", to)

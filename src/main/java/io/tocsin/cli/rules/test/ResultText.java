@@ -64,8 +64,9 @@ final class ResultText {
         String title = result.file() + ":" + result.line() + "  " + result.name();
         if (result.passed()) {
             line(style.green("✓ ") + title);
-            line(style.amber(
-                    "  this rule guard passes now; delete its line known_failure, so that test fails if it breaks again"));
+            line(
+                    style.amber(
+                            "  this rule guard passes now; delete its line known_failure, so that test fails if it breaks again"));
         } else {
             line(style.amber("known failure ") + title);
         }

@@ -78,8 +78,7 @@ public final class Tuner {
         List<MarkedAlert> alerts = recorded.ofType(request.alertType(), request.since());
         requireRulesAndAlerts(alerts);
         if (!present.hash().equals(recorded.ruleHash())) {
-            report.note(
-                    "the rules folder differs from the member's active rules; this report is about the folder");
+            report.note("the rules folder differs from the member's active rules; this report is about the folder");
         }
         try {
             prepare(toTry(alerts));

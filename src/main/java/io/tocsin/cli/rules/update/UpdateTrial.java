@@ -144,8 +144,8 @@ public final class UpdateTrial implements AutoCloseable {
         } catch (RuleProblems formerRulesDoNotLoad) {
             // nothing shows that a guard has failed before, so each failure counts
             return check.judge(after, after).stream()
-                    .map(one ->
-                            RuleProblem.error(one.file(), one.line(), 1, "this rule guard fails under the new rules", ""))
+                    .map(one -> RuleProblem.error(
+                            one.file(), one.line(), 1, "this rule guard fails under the new rules", ""))
                     .toList();
         }
     }

@@ -64,7 +64,8 @@ public final class DutySummary {
         List<String> places = rules.routes().rows().stream()
                 .filter(row -> row.condition().severities().contains(Severity.CRITICAL))
                 .filter(row -> row.target().receivers().contains(rota)
-                        || row.target().steps().stream().anyMatch(step -> step.to().contains(rota)))
+                        || row.target().steps().stream()
+                                .anyMatch(step -> step.to().contains(rota)))
                 .map(row -> row.rule().place())
                 .toList();
         return places.isEmpty()
