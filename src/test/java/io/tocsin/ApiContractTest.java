@@ -49,6 +49,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The OpenAPI description matches the API of a running appliance, in both directions. */
+@Slow
 class ApiContractTest {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
     private static final Queue<String> EVENTS = new ConcurrentLinkedQueue<>();

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No pattern of the product takes quadratic time or overflows the stack, unless it is listed as a known exception. */
+@Slow
 class RegexCostTest {
     private static final Path SOURCES = Path.of("src/main/java");
     private static final Path KNOWN = Path.of("src/test/resources/costly-patterns.txt");
@@ -35,7 +36,6 @@ class RegexCostTest {
 
     /** Possessive repetitions such as {@code (?:a|b)*+} do not recurse, and {@code (?<!\s)\s++x} tries each run of blanks once. */
     @Test
-    @Slow
     void patternsOfTheProductAreLinear() throws Exception {
         Set<String> known = new TreeSet<>(Files.readAllLines(KNOWN));
         Set<String> faults = new TreeSet<>();

@@ -2,8 +2,10 @@ package io.tocsin.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class SuppressionBenchTest {
     @Test
     void bothSidesAreMeasured() {

@@ -2,6 +2,7 @@ package io.tocsin.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Metric;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class TrafficTest {
     private static final int SERIES = 1_000;
 

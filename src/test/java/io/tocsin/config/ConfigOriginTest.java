@@ -3,6 +3,7 @@ package io.tocsin.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.IssuedCertificate;
 import io.tocsin.model.Sha256;
 import io.tocsin.notify.ReceiverSettings;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a reload finds changed, and what a start takes after a refused edit. */
+@Slow
 class ConfigOriginTest {
     private static final String ALL = """
             http: {port: 8700}

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The configuration, rules, tables and scenarios that a page shows work together in a new installation. Those of a page of the
  * handbook work in the installation that the pages before it have left.
  */
+@Slow
 class ExamplesTest {
     @TempDir
     private Path home;
@@ -37,7 +38,6 @@ class ExamplesTest {
 
     @ParameterizedTest
     @MethodSource("pages")
-    @Slow
     void examplesOfAPageCanBePasted(Path page) throws IOException {
         List<Path> handbook = HandbookTest.pages();
         pasted(handbook.contains(page) ? handbook.subList(0, handbook.indexOf(page) + 1) : List.of(page))
@@ -45,7 +45,6 @@ class ExamplesTest {
     }
 
     @Test
-    @Slow
     void wholeHandbookLeavesAnInstallationThatPassesAllScenarios() throws IOException {
         ExampleInstallation installation = pasted(HandbookTest.pages());
         installation.assertWorks();

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.platform.clock.RunningClock;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The list in {@code docs/metrics.md} names what is served and nothing else, and each has a help text; the rest of that page,
  * the dashboard and the alerting rules name what it lists.
  */
+@Slow
 class MetricsDocTest {
     private static final Path DOC = Path.of("docs/metrics.md");
     private static final Path DASHBOARD = Path.of("config/grafana/tocsin.json");

@@ -3,6 +3,7 @@ package io.tocsin.evaluate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Release;
+import io.tocsin.Slow;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.why.Explanation;
@@ -35,6 +36,7 @@ import org.kie.api.event.rule.ObjectInsertedEvent;
 import org.kie.api.runtime.KieSession;
 
 /** Over any facts, a rule is explained as matching exactly if the engine fires it. */
+@Slow
 class WhyNotAgreesTest {
     private static final int ROUNDS = 300;
     private static final String UNUSUAL = """

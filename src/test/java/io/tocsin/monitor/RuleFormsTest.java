@@ -5,6 +5,7 @@ import static io.tocsin.monitor.SampleTelemetry.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.Alert;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rule means the same when its condition moves into a fact, or when other rules stand beside it. */
+@Slow
 class RuleFormsTest {
     private static final String SHARE = """
             import java.util.Map;

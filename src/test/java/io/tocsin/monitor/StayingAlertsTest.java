@@ -5,6 +5,7 @@ import static io.tocsin.monitor.SampleTelemetry.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleFinder;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblem;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Findings that say when they end, by {@code staysWhile} and {@code clear}. */
+@Slow
 class StayingAlertsTest {
     private static final String HEADER =
             "package rules; import io.tocsin.model.*; import static io.tocsin.model.Rules.*;\n";

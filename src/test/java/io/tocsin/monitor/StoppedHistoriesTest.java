@@ -4,6 +4,7 @@ import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Release;
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * Gives the same readings to a monitor that is stopped now and then, for a second up to a month, and to one that never stops. They may
  * differ only as {@code docs/operations/restarts.md} says. {@code -Dtocsin.stops.seed} repeats a history.
  */
+@Slow
 class StoppedHistoriesTest {
     private static final int DAY = 24 * 3600;
     private static final int SHORT = 300;

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Each exception to the three promises excuses what the manual says, and not the lost page beside it. */
+@Slow
 class ExceptionsToPromisesTest extends BrokenTranscripts {
     @Test
     void silenceExcusesNothingAfterItsEnd() {
@@ -111,7 +112,6 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
-    @Slow
     void ownRuleHidesAnAlertOnlyUntilPrometheusRepeatsItAfterItsCause() {
         row("shop", "shop-chat");
         events.add(new Event.SteadyScrapes(ALL_NIGHT, 30));

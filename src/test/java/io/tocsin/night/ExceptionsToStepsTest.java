@@ -1,5 +1,6 @@
 package io.tocsin.night;
 
+import io.tocsin.Slow;
 import io.tocsin.night.Chains.Layer;
 import io.tocsin.night.Transcript.Message;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What the manual allows of steps and further calls excuses neither a missed step nor a surplus call beside it. */
+@Slow
 class ExceptionsToStepsTest extends BrokenTranscripts {
     private static final String MISSED = "a step is missed";
     private static final String REPEATED = "a call is repeated";

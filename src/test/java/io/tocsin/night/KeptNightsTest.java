@@ -2,6 +2,7 @@ package io.tocsin.night;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plays every night that has failed once. Those in {@code known-faults.txt} must still fail as it says, and all others must pass. */
+@Slow
 class KeptNightsTest {
 
     private static final Simulation SIMULATION = new Simulation();

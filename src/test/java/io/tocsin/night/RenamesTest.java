@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** A rename changes nothing about who is notified of what, however its files are saved. {@code -Dtocsin.nights} plays more nights. */
+@Slow
 class RenamesTest {
     private static final long FIRST = Long.getLong("tocsin.nights.seed", 1);
     private static final long NIGHTS = Long.getLong("tocsin.nights", 100);
@@ -34,7 +35,6 @@ class RenamesTest {
     }
 
     @Test
-    @Slow
     void noWrongReceiverIsPagedAndNoAlertIsLost() {
         assertThat(nights(FIRST, NIGHTS).flatMap(one -> violations(one, one.reloads(rules)).stream()))
                 .isEmpty();

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The simulation's own parts: each invariant can fail, a night shrinks, and its scenario shows what the simulation saw. */
+@Slow
 class SimulationTest {
     private static final Path RULES = Path.of("rules");
 
@@ -193,7 +194,6 @@ class SimulationTest {
     }
 
     @Test
-    @Slow
     void scenarioOfANightHasItsNotifications() throws Exception {
         for (long seed = 1; seed <= 30; seed++) {
             Night night = NightGenerator.night(seed);

@@ -18,6 +18,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** What remains of the readings of a metric when their oldest part is dropped. */
+@Slow
 class SlidingExcerptTest {
     private static final Instant BEGIN = Instant.parse("2026-01-05T13:00:00Z");
     private static final Instant END = BEGIN.plusSeconds(3600);
@@ -56,7 +57,6 @@ class SlidingExcerptTest {
     }
 
     @Test
-    @Slow
     void oldestPartIsDroppedBeyondEightMibAndTheGapSaysSo() {
         SplittableRandom random = new SplittableRandom(1);
         List<Telemetry> readings = new ArrayList<>();

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The readings behind an alert are cut out of the recording, kept if it paged, and replayed. */
+@Slow
 class AlertReadingsTest {
     private static final Instant BEGIN = Instant.parse("2026-01-05T02:00:00Z");
 
@@ -293,7 +294,6 @@ class AlertReadingsTest {
     }
 
     @Test
-    @Slow
     void fiveThousandSeriesBehindAnAlertLoseTheTimeBeforeItFirst() throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         LocalRecording member = member("one");

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.Slow;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Degraded mode while another session locks the database for longer than the grace period of 5 s. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class DegradedModeTest {
     private static final History.Query ALL = new History.Query(Set.of(), null, null, null, null, null, 100);
 

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.Slow;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.DebugTrace;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The write path: groups, retries, limits, several callers. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class WriteThreadTest {
     private static final String EARLIER =
             "an earlier transaction of cluster main could not be stored; the cluster must be claimed again";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tocsin.Slow;
 import io.tocsin.cli.CliFixture;
 import io.tocsin.cli.CliFixture.Result;
 import io.tocsin.config.ConfigLoader;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands {@code backup} and {@code restore}. */
+@Slow
 class BackupCommandsTest {
     private static final String FORMER = ".before-20260102-030405";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.cli.CapturedTerminal;
 import io.tocsin.cli.CliFixture.Result;
 import io.tocsin.cli.FakeApi;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** What {@code expose} prints, writes and refuses. {@link ExposedApplianceTest} has a running Tocsin. */
+@Slow
 class ExposeCommandTest {
     private static final IssuedCertificate CA = IssuedCertificate.root("Root", -1000, 1000);
 

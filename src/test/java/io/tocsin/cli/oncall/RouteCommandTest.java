@@ -2,6 +2,7 @@ package io.tocsin.cli.oncall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.cli.CliFixture;
 import io.tocsin.cli.CliFixture.Result;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code route test} on files. It is Friday, 04:04 in Vienna. */
+@Slow
 class RouteCommandTest {
     private final CliFixture cli = new CliFixture();
 

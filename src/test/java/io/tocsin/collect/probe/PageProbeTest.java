@@ -46,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** HTTP probes, each read from a configuration, against a server that sends the pages of a test. */
 @ExtendWith(VertxExtension.class)
+@Slow
 class PageProbeTest {
     private static final int LIMIT = 4 << 20;
     private static final String SHOP = "<p>socks</p>\n".repeat(16_000) + "Add to cart";
@@ -187,7 +188,6 @@ class PageProbeTest {
     }
 
     @Test
-    @Slow
     void pageThatHangsFailsAtTheTimeout() throws Exception {
         pages.put("/", request -> begin(request, 5000).write("Add to car"));
 
@@ -222,7 +222,6 @@ class PageProbeTest {
     }
 
     @Test
-    @Slow
     void slowStreamWithALengthPassesInTheTimeOfItsHeaders() throws Exception {
         pages.put("/", request -> {
             begin(request, 1 << 30).write("x");
@@ -399,7 +398,6 @@ class PageProbeTest {
     }
 
     @Test
-    @Slow
     void pagesWithoutRoomPassWhileOthersHang() throws Exception {
         PageMemory memory = new PageMemory(256 * 1024);
         page(SHOP);
@@ -420,7 +418,6 @@ class PageProbeTest {
     }
 
     @Test
-    @Slow
     void waitForMemoryIsNeitherATimeoutNorResponseTime() throws Exception {
         PageMemory full = new PageMemory(0);
         PageMemory.Lease all = full.reserve(vertx, 16 << 20).await();

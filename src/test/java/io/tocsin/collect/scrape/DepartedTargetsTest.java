@@ -3,6 +3,7 @@ package io.tocsin.collect.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.MetricsMapper;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Targets that leave their source, and sources that cannot be read, across restarts. No name of a target resolves. */
 @ExtendWith(VertxExtension.class)
+@Slow
 class DepartedTargetsTest {
     private static final String SUBJECT = "scrape job app";
 

@@ -2,6 +2,7 @@ package io.tocsin.config.reload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.config.reload.ReloadDecision.Routing;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.tables.RouteFiles;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Edits under the shipped rules. In tables, a slash ends a row. */
+@Slow
 class ReloadDecisionTest {
     private static final CriticalRouting CRITICAL =
             new CriticalRouting(ZoneOffset.UTC, Instant.parse("2026-01-05T03:00:00Z"), List.of());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.Slow;
 import io.tocsin.api.RuleReloads;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
@@ -57,6 +58,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which rules reach the lanes, and which never do. */
+@Slow
 class ReloadVerticleTest {
     private static final String FILE = "threshold/memory.drl";
     private static final String RULE = """

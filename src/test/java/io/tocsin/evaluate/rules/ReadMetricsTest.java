@@ -2,6 +2,7 @@ package io.tocsin.evaluate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.SharedRulesFixture;
 import java.util.Map;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Slow
 class ReadMetricsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '#', textBlock = """

@@ -2,6 +2,7 @@ package io.tocsin.evaluate.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.model.Alert;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The columns {@code labels} and {@code window} of limit tables, and the direction {@code equals}. */
+@Slow
 class LimitColumnsTest extends SharedRulesFixture {
     private static final String HEADER = "metric,node,labels,window,direction,limit,clear,hold,severity,runbook\n";
     private static final String TABLE = HEADER + """

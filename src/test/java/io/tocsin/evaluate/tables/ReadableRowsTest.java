@@ -2,6 +2,7 @@ package io.tocsin.evaluate.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.model.Head;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The columns {@code alert}, {@code message} and {@code comment} of limit tables, and their sizes, durations and timestamps. */
+@Slow
 class ReadableRowsTest extends SharedRulesFixture {
     private static final String HEADER =
             "Severity,Runbook,Node,Hold,Alert,Metric,Direction,Limit,Clear,Message,Comment\n";

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sam of the support pages people. Ann is on call, Bob is on no rota, and no message can reach Cem. */
+@Slow
 class ColleaguePagesTest {
     private static final String PAGES = "/api/v1/pages";
     private static final String TEXT = "Customers cannot pay";
@@ -294,7 +295,6 @@ class ColleaguePagesTest {
 
     /** A member of the previous release is one whose heartbeat names an earlier schema, which is all that the other goes by. */
     @Test
-    @Slow
     void olderMemberRefusesItAndARepetitionAfterAFailoverFindsIt() throws Exception {
         PostgresSettings database = PostgresServer.emptyDatabase();
         List<LocalAppliance> both = List.of(member("first"), member("last"));

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Services post to the webhooks of an appliance whose rules folder has nothing but the route to the log. */
+@Slow
 class IncomingWebhooksTest {
     private static final Path SAMPLES = Path.of("src/test/resources/io/tocsin/collect/webhook");
     private static final List<String> PRESETS = List.of("cloudwatch", "azure", "google", "sentry");
@@ -260,7 +261,6 @@ class IncomingWebhooksTest {
 
     /** Nothing else is in the cluster of the webhooks, so its monitor starts with the body, and has to wait for the store. */
     @Test
-    @Slow
     void bodyThatComesBeforeItsMonitorHasStartedPagesWithoutBeingRepeated() throws Exception {
         LocalAppliance tocsin =
                 member("one").set("collect.host.cluster=ops").withSkips().start();
@@ -394,7 +394,6 @@ class IncomingWebhooksTest {
 
     /** A member of the previous release is one whose heartbeat names an earlier schema, which is all that the other goes by. */
     @Test
-    @Slow
     void anyMemberTakesBodiesUnlessOneIsOlderAndAlertsOutliveTheirOwner() throws Exception {
         PostgresSettings database = PostgresServer.emptyDatabase();
         List<LocalAppliance> both = List.of(member("first"), member("last"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.it.PackagedJar;
 import io.vertx.core.json.JsonArray;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One fault is one problem in commands, tools, reports and the page behind a link, and a response says what it covers. */
+@Slow
 class ChainViewsTest {
     private static final String FORM = "application/x-www-form-urlencoded";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.Slow;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When a lane saves, on a set clock and a real store. The rule needs 15 minutes of readings before it can fire. */
+@Slow
 class StateSaverTest {
     private static final String RULE = """
             rule "the load is far above its baseline"

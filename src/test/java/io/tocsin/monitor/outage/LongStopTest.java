@@ -3,6 +3,7 @@ package io.tocsin.monitor.outage;
 import static io.tocsin.monitor.outage.Site.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ResourceType;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shipped rules on a state that is older than {@code stale_after}, as after the restore of a backup. */
+@Slow
 class LongStopTest {
     private static final int MONTH = 30 * 24 * 3600;
 

@@ -4,6 +4,7 @@ import static io.tocsin.monitor.outage.Site.Watched.SCRAPED;
 import static io.tocsin.monitor.outage.Site.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.monitor.SharedRulesFixture;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whom an outage reaches, with routing tables, rotas and phones. */
+@Slow
 class OutageTeamsTest {
     private static final String TEAMS = """
             labels,receivers,escalate

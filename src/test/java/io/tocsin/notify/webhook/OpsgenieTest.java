@@ -4,6 +4,7 @@ import static io.tocsin.notify.SampleNotifications.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.connect.Connector;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What is open at Opsgenie. Each request is sent by a new receiver, as after a restart. */
 @ExtendWith(VertxExtension.class)
+@Slow
 class OpsgenieTest {
     private static final String KEY = "api_key: " + FakeOpsgenie.KEY;
     private static final Notification FIRED = SampleNotifications.notification(

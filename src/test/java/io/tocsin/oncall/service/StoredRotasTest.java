@@ -2,6 +2,7 @@ package io.tocsin.oncall.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.monitor.owner.MemoryDocuments;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rotas as they are written, through starts with the same store. */
+@Slow
 class StoredRotasTest {
     private static final Instant MONDAY = Instant.parse("2026-03-02T09:00:00Z");
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command {@code try} on an hour of readings in a file, without a running Tocsin. */
+@Slow
 class TryTest {
     private static final Instant BEGIN = Instant.parse("2026-01-05T13:00:00Z");
     private static final String GROWS = "Window(metric == \"postfix_queue\", over == \"10m\", increase > 500)";
@@ -127,7 +128,6 @@ class TryTest {
                 .contains("1 matches", "mx-2  0", "labels[\"pool\"]=spare");
     }
 
-    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Metric(name == "postfix_qeue")                            | no metric postfix_qeue; did you mean postfix_queue?
@@ -151,7 +151,6 @@ class TryTest {
     }
 
     @Test
-    @Slow
     void copyReplacesItsFileAndAnActiveFileSaysThatItIsLive() throws IOException {
         Path active = write("rules/mail/queue.drl", Drafts.on(LONG));
         write("rules/jobs/queue.drl", Drafts.on(LONG).replace("queue", "jobs"));
@@ -164,7 +163,6 @@ class TryTest {
     }
 
     @Test
-    @Slow
     void draftUsesTheFactsOfTheSiteAndNoOtherRuleRuns() throws IOException {
         write(
                 "rules/facts.drl",
@@ -184,7 +182,6 @@ class TryTest {
     }
 
     @Test
-    @Slow
     void answerSaysThatItLacksTheAlertsOfOtherRules() throws IOException {
         String note = "this depends on other alerts";
 
@@ -195,7 +192,6 @@ class TryTest {
     }
 
     @Test
-    @Slow
     void tablesOfLimitsExceptionsAndRoutesCanBeTried() throws IOException {
         String limits =
                 "metric,node,direction,limit,clear,hold,severity,runbook\npostfix_queue,*,max,2000,,0s,warning,none: a test\n";
@@ -211,7 +207,6 @@ class TryTest {
     }
 
     @Test
-    @Slow
     void escalationShowsItsStepOrThatItIsDisplaced() throws IOException {
         String when = "$a : Alert(severity == Severity.CRITICAL, state == AlertState.FIRING%s)";
         String step = Drafts.rule("dba", when.formatted(""), "Escalation.step($a).to(\"dba\").after(\"10m\")");
@@ -226,7 +221,6 @@ class TryTest {
     }
 
     @Test
-    @Slow
     void seriesThatKeepsAnAlertOpenIsNamed() throws IOException {
         String text =
                 Drafts.on(GROWS).replace("wait\")", "wait\").staysWhile(Metric(name == \"workers\", value == 0))");
@@ -237,7 +231,6 @@ class TryTest {
     }
 
     @Test
-    @Slow
     void savedScenarioPassesNoticesAnotherLimitAndIsNotOverwritten() throws IOException {
         Path draft = write("rules/site/queue.drl", Drafts.on(GROWS));
         Path scenario = draft.resolveSibling("queue.scenario.yaml");
@@ -255,7 +248,6 @@ class TryTest {
     }
 
     @Test
-    @Slow
     void absentRowIsExplainedInItsOwnWords() throws IOException {
         assertThat(answer(write("mail.csv", """
                         metric,node,direction,limit,clear,hold,severity,runbook
@@ -268,7 +260,6 @@ class TryTest {
     }
 
     @Test
-    @Slow
     void barsOfAnAlternatingSeriesAreLevelAndThoseOfACounterShowItsRate() throws IOException {
         addSeries("mx-1", "heat", "", minute -> minute % 2 == 0 ? 72 : 92);
         addSeries("mx-1", "faults", "", minute -> (minute % 40 + 1) * 120);
@@ -284,7 +275,6 @@ class TryTest {
     }
 
     @Test
-    @Slow
     void quietCaseOfARowSendsItsOwnSeriesOrIsSaidToBeLacking() throws IOException {
         addSeries("lb-1", "errors", "api", minute -> 9);
         addSeries("lb-1", "errors", "shop", minute -> 1);
@@ -299,7 +289,6 @@ class TryTest {
     }
 
     @Test
-    @Slow
     void quietCaseOfATotalIsAWholeGroup() throws IOException {
         for (String node : List.of("lb-1", "lb-2")) {
             for (String pool : List.of("api", "blog", "cart", "shop")) {
@@ -319,7 +308,6 @@ class TryTest {
     }
 
     @Test
-    @Slow
     void watchGoesOnAfterADraftThatDoesNotCompileThrowsOrNeverReturns() throws IOException {
         Path draft = write("queue.drl", Drafts.on("Metric(nmae == \"workers\")"));
         try (RuleBlocker blocker = new RuleBlocker()) {
@@ -341,7 +329,6 @@ class TryTest {
     }
 
     @Test
-    @Slow
     void controlCharactersInALabelStayText() throws IOException {
         Files.writeString(
                 readings,

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Eight edits that sites commonly make, in the folders of three releases. However much the defaults have been rewritten since, none may
  * be lost and at most one may conflict. If this fails after a change of the defaults, such sites could not take that change.
  */
+@Slow
 class OrdinaryEditsTest {
     private static final String OWN_ROW =
             "jvm_threads,warning,jvm_threads_current,*,,max,2000,,5m,many threads,none: ours";
@@ -118,7 +119,6 @@ class OrdinaryEditsTest {
     }
 
     @Test
-    @Slow
     void commandUpdatesTheFolderOfVersion030() throws Exception {
         update("3c06af78", "etcd_writes_refused");
     }

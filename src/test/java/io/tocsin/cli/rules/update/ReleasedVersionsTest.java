@@ -2,6 +2,7 @@ package io.tocsin.cli.rules.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.cli.rules.update.merge.Conflict;
 import io.tocsin.cli.rules.update.merge.FileMerge;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Edits each released version of each rule file and table, and merges it with the version that followed. */
+@Slow
 class ReleasedVersionsTest {
     /** A limit or a hold in a rule or a row, with the text before it that says what it is. */
     private static final Pattern VALUE = Pattern.compile(

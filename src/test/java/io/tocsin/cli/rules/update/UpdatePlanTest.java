@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.tocsin.Releases;
+import io.tocsin.Slow;
 import io.tocsin.cli.rules.update.UpdatePlan.Outcome;
 import io.tocsin.evaluate.parse.RuleFolder;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plans and writes updates of a small product with two releases before the present one. */
+@Slow
 class UpdatePlanTest {
     private static final String CPU = "rules/cpu.drl";
     private static final String CPU_CASES = "rules/cpu.scenario.yaml";
