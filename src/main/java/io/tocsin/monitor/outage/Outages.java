@@ -199,7 +199,11 @@ public final class Outages implements AlertFollower {
                 && current.containsKey(alert.subject())) {
             current.get(alert.subject()).reviewBy(session.view().now());
         }
-        if (fired && !current.isEmpty()) {
+        if (!alert.open()) {
+// its servers may stay as they are, and the outage has to page for them now
+current.values().stream().filter(outage -> alert.id().equals(outage.cause)).forEach(outage -> outage.reviewBy(session.view().now()));
+}
+if (fired && !current.isEmpty()) {
             firedAlerts.add(alert.id());
         }
     }
