@@ -114,7 +114,8 @@ public final class FollowerNotices {
                 && (notice.news().kind() != ChangeKind.ESCALATED
                         || life.tracking().group().paused())
                 && (notice.audience() == null || notice.audience().team() == null)
-                && (leader == null || life.tracking().group().paused() || knowsLeader(notice.receiver()));
+                && (leader == null // a problem that returns may be ahead of its leader, and its steps are not taken twice
+|| life.tracking().group().paused() && life.tracking().escalatedTo().isEmpty() || knowsLeader(notice.receiver()));
     }
 
     /** A receiver whose hours have ended may still take the leader for acknowledged when it no longer is. */
