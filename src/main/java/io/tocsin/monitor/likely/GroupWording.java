@@ -1,6 +1,7 @@
 package io.tocsin.monitor.likely;
 
 import io.tocsin.evaluate.SessionView;
+import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertNames;
@@ -142,6 +143,10 @@ public final class GroupWording {
      */
     public Mentions stillMentioned(Life life, Collection<ShownAlert> named) {
         Mentions mentions = life.tracking().group().mentions();
+        if (mentions.messages().keySet().equals(Set.of(RowRouting.LOG))) {
+            // nobody has read what the log got during the delay of a row
+            return mentions.without((one, at) -> life.alert().node() != null && !named.contains(one));
+        }
         return life.alert().node() == null
                 ? mentions
                 : mentions.without((one, at) -> {

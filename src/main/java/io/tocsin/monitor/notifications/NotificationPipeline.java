@@ -188,7 +188,9 @@ final class NotificationPipeline {
      */
     private Life mentioning(Life life, List<String> receivers, boolean hasChanged, Instant now) {
         if (receivers.isEmpty() && !groups.tellsCause(life)
-                || life.alert().incident() == null && !SeveralNodes.isAboutSeveral(life.alert())) {
+                || life.alert().incident() == null
+                        && !SeveralNodes.isAboutSeveral(life.alert())
+                        && life.tracking().group().mentions().named().isEmpty()) {
             return life;
         }
         List<ShownAlert> others = new ArrayList<>(wording.named(life));
@@ -199,7 +201,7 @@ final class NotificationPipeline {
                 || life.alert().node() == null && Incident.of(life.alert()).count() > 0;
         return standsForOthers
                 ? life.with(state.with(state.mentions().after(receivers, hasChanged ? others : List.of(), now)))
-                : life;
+                : life.with(state);
     }
 
     private Set<Route> groupingRoutes(Life life, Recipients recipients, Instant now) {
