@@ -139,8 +139,11 @@ public final class AlertGroups {
     /** Keeps an alert with its leader and under its acknowledgement, or lets it wait, or releases it. */
     private void goOn(Life life, Cause trigger, Instant now) {
         GroupState.Cover cover = life.tracking().group().cover();
-        boolean outlastsCause =
-                cover != null && cover.untilRepair() && leaders.isOver(alerts.life(cover.alertId()), life, now);
+        Life covering = cover == null ? null : alerts.life(cover.alertId());
+        // its cause may itself have outlasted the repair, and page again
+        boolean outlastsCause = cover != null
+                && cover.untilRepair()
+                && (leaders.isOver(covering, life, now) || !covering.alert().acknowledged());
         if (!outlastsCause && !life.link().follows()) {
             stopWaiting(life, now);
             return;

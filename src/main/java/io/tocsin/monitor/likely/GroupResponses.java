@@ -13,6 +13,7 @@ import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.causes.LikelyLinks;
 import io.tocsin.monitor.coverage.ResponseCoverage;
+import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.silence.AccountScope;
 import java.time.Instant;
@@ -80,9 +81,31 @@ public final class GroupResponses {
         OutageResponse response =
                 answered.alert().acknowledged() ? answered.tracking().group().response() : null;
         return response != null
+                && !hasOutlasted(life, answered)
                 && ResponseCoverage.covers(response, ResponseCoverage.Candidate.alone(life.alert()))
                 && (response.matchers().isEmpty()
                         || AccountScope.of("", response.matchers()).allows(life.alert()));
+    }
+
+    /**
+     * Whether an alert would only get back an acknowledgement that has ended for it: one that it has passed on itself, or for a server that
+     * of an outage which is over.
+     */
+    private boolean hasOutlasted(Life life, Life answered) {
+
+        Set<String> seen = new HashSet<>();
+        GroupState.Cover cover = answered.tracking().group().cover();
+        while (cover != null && seen.add(cover.alertId())) {
+            Life source = alerts.life(cover.alertId());
+            if (source == null) {
+                return SeveralNodes.isLoss(life.alert());
+            }
+            if (cover.alertId().equals(life.alert().id())) {
+                return true;
+            }
+            cover = source.tracking().group().cover();
+        }
+        return false;
     }
 
     /** An older acknowledgement leaves alone what has paged on since, such as an alert that somebody has handed back. */
@@ -117,6 +140,7 @@ public final class GroupResponses {
         boolean isButton = ack.via() != null && !WayKind.of(ack.via()).equals(Optional.of(WayKind.SMS));
         OutageResponse own = isButton ? response : given(after, response.matchers(), response.asOf());
         GroupState.Cover cover = coverOf(life, answered, cause != null);
+
         alerts.replaceAndStore(
                 after.with(after.tracking().group().answered(own, cover).waitingAfter(links.waitAfterCause(after))));
         return true;

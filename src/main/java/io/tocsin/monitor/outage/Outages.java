@@ -200,10 +200,12 @@ public final class Outages implements AlertFollower {
             current.get(alert.subject()).reviewBy(session.view().now());
         }
         if (!alert.open()) {
-// its servers may stay as they are, and the outage has to page for them now
-current.values().stream().filter(outage -> alert.id().equals(outage.cause)).forEach(outage -> outage.reviewBy(session.view().now()));
-}
-if (fired && !current.isEmpty()) {
+            // its servers may stay as they are, and the outage has to page for them now
+            current.values().stream()
+                    .filter(outage -> alert.id().equals(outage.cause))
+                    .forEach(outage -> outage.reviewBy(session.view().now()));
+        }
+        if (fired && !current.isEmpty()) {
             firedAlerts.add(alert.id());
         }
     }

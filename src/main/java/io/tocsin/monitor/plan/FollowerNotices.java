@@ -10,6 +10,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.WayKind;
 import io.tocsin.store.outbox.DeliveryPlan;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -114,8 +115,11 @@ public final class FollowerNotices {
                 && (notice.news().kind() != ChangeKind.ESCALATED
                         || life.tracking().group().paused())
                 && (notice.audience() == null || notice.audience().team() == null)
-                && (leader == null // a problem that returns may be ahead of its leader, and its steps are not taken twice
-|| life.tracking().group().paused() && life.tracking().escalatedTo().isEmpty() || knowsLeader(notice.receiver()));
+                && (leader == null // a problem that returns may be ahead of its leader, and its steps are not
+                        // taken twice
+                        || life.tracking().group().paused()
+                                && life.tracking().escalatedTo().isEmpty()
+                        || knowsLeader(notice.receiver()));
     }
 
     /** A receiver whose hours have ended may still take the leader for acknowledged when it no longer is. */
@@ -157,7 +161,17 @@ public final class FollowerNotices {
                         .noneMatch(other -> other != null
                                 && other.phase().mayNotify()
                                 && !other.alert().acknowledged()
+                                && !isOnlyKnownAsTaken(other, receiver)
                                 && other.tracking().group().mentions().hasNamed(alert, receiver));
+    }
+
+    /** A follower whose acknowledgement has ended may have had no message since, so that its last one still reads as handled. */
+    private boolean isOnlyKnownAsTaken(Life other, String receiver) {
+        Instant told = other.tracking().group().mentions().messages().get(receiver);
+        return notices.change.released != null
+                && other.link().follows()
+                && told != null
+                && told.isBefore(other.alert().levelSince().truncatedTo(ChronoUnit.MICROS));
     }
 
     private static boolean isCall(String receiver) {

@@ -102,10 +102,12 @@ public final class RequestedEscalations {
         }
         List<AffectedTeam> teams = acknowledgements.teamsOf(life, by, source, null);
         Set<Ack> acks = Acknowledgements.standing(alert, teams);
-if (teams.isEmpty() && !source.isLimitedFor(alert)) {
-// the person may have acknowledged for a team, and have come onto the own route since
-life.tracking().affected().stream().filter(team -> team.hasOwnAck() && team.ack().by().equals(by)).forEach(team -> acks.add(team.ack()));
-}
+        if (teams.isEmpty() && !source.isLimitedFor(alert)) {
+            // the person may have acknowledged for a team, and have come onto the own route since
+            life.tracking().affected().stream()
+                    .filter(team -> team.hasOwnAck() && team.ack().by().equals(by))
+                    .forEach(team -> acks.add(team.ack()));
+        }
         List<String> colleagues = acks.stream()
                 .map(Ack::by)
                 .filter(one -> !one.equals(by))

@@ -138,14 +138,18 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
                 cause.tracking().episode() != null && cause.tracking().episode().repeats();
         boolean hasRun = cause.tracking().affected().stream()
                 .anyMatch(other -> other.key().equals(team.key()));
-        boolean wasReleased = members.consequences.stream().filter(id -> interruptedSteps(id) != null)
-.allMatch(id -> alerts.life(id).tracking().episode().repeats());
-return members.consequences.stream() .map(this::interruptedSteps)
+        boolean wasReleased = members.consequences.stream()
+                .filter(id -> interruptedSteps(id) != null)
+                .allMatch(id -> alerts.life(id).tracking().episode().repeats());
+        return members.consequences.stream()
+                .map(this::interruptedSteps)
                 .filter(steps -> steps != null && (comesAndGoes || !hasRun && isRecent(steps)))
                 .min(Comparator.comparing(StepProgress::origin))
                 .map(steps -> steps.applyTo(team))
                 // each release pages those names again, so they are not woken for each return of the cause too
-                .map(going -> comesAndGoes && (wasReleased || !isRecent(StepProgress.of(going))) ? going.with(going.schedule().withEscalated(Map.of())) : going)
+                .map(going -> comesAndGoes && (wasReleased || !isRecent(StepProgress.of(going)))
+                        ? going.with(going.schedule().withEscalated(Map.of()))
+                        : going)
                 .orElse(team);
     }
 
