@@ -123,11 +123,19 @@ final class Acknowledgements {
                         .allMatch(route -> route.receivers().contains("slack") || StepRules.haveAdded(route))
                 && manual.withConsequences(cause, at).stream()
                         .filter(other -> other != cause && other.isCritical(at) && wasNamed(other, cause, at))
-                        // a server that pages by itself is no consequence
-                        .filter(other -> other.at(at).suppression() != null)
+                        // a server that pages by itself, or under another cause, is no consequence
+                        .filter(other -> other.at(at).suppression() != null && !hasAnotherSpeaker(other, cause, at))
                         .filter(other -> manual.standing(other, at).routes().stream()
                                 .anyMatch(route -> !route.names().isEmpty() && at >= other.firedAt + route.delay()))
                         .allMatch(other -> mayBeAnswered(other, at) || Exemptions.apply(manual, other, at));
+    }
+
+    private boolean hasAnotherSpeaker(History alert, History cause, int at) {
+        History speaker = manual.transcript.speaker(alert, at);
+        return speaker != cause
+                && Manual.standsForServers(speaker)
+                && speaker.isOpen(at)
+                && speaker.at(at).suppression() == null;
     }
 
     private boolean mayBeAnswered(History alert, int at) {

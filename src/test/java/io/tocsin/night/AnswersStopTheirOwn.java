@@ -170,7 +170,7 @@ final class AnswersStopTheirOwn implements Invariant {
                     && manual.wentTo(call, name)
                     && (episode.contains(call.alert())
                             || manual.mayCause(call.alert(), alert)
-                            || Exemptions.withStandIns(manual, alert, call.at()).stream()
+                            || Exemptions.withStandIns(manual, alert, Math.max(call.at(), alert.firedAt)).stream()
                                             .anyMatch(one -> manual.mayShareAFault(call.alert(), one))
                                     && call.alert().endedAt > alert.firedAt)
                     && (manual.mayBeStep(call, alert, step)

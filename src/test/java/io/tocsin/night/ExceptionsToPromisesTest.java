@@ -102,6 +102,41 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void causeMayPauseWithoutAServerOnlyWhileAnotherOnePagesForThat() {
+        assertFinds(
+                KeptNights.read("wider-cause-pauses-beside-a-switch"),
+                NOT_SHOWN,
+                played -> played.alerts.values().stream()
+                        .filter(one -> one.toString().equals("nodes_unreachable switch sw1"))
+                        .forEach(one -> one.endedAt = 1700));
+    }
+
+    @Test
+    void pagerOfADeadServerWaitsAfterAPauseOnlyForTheNextLevel() {
+        row("shop", "shop-chat");
+        die(600, END, "n1");
+        fires(700, END, "QueueStuck", "shop");
+        acknowledges(760, "shop-chat", 200);
+        assertFinds(NOT_SHOWN, without(to("pagerduty").and(between(800, END))));
+    }
+
+    @Test
+    void pauseBesideAnotherCauseEndsWithItsAcknowledgement() {
+        assertFinds(
+                KeptNights.read("wider-cause-pauses-beside-a-switch"),
+                NOT_SHOWN,
+                without(to("slack").and(between(1800, 1810))));
+    }
+
+    @Test
+    void stepOfALeaderCountsForALaterConsequenceOnlyIfItWasSent() {
+        assertFinds(
+                KeptNights.read("server-follows-a-site-that-has-escalated"),
+                "a step is missed",
+                without(to("ops-a-phone").and(between(0, 1800))));
+    }
+
+    @Test
     void defaultPagerWaitsAfterAPauseOnlyForTheNextLevel() {
         row("db", "db-chat");
         row("shop", "shop-chat");

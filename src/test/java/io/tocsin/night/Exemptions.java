@@ -71,7 +71,8 @@ final class Exemptions {
     /** When the pause of a cause that belongs to nobody ends, its teams are paged, and the default pager only by the next level. */
     static boolean waitsForTheNextLevel(Manual manual, String name, History cause, int at) {
         return name.equals("pagerduty")
-                && Manual.standsForServers(cause)
+                && cause.revisions.stream()
+                        .anyMatch(one -> one.at() <= at && one.alert().escalationPaused())
                 && manual.moments(Math.max(cause.firedAt, at - 15 * Span.MINUTE), at).stream()
                         .anyMatch(then -> !cause.at(then).acknowledged() && manual.responses.mayBePaused(cause, then));
     }
