@@ -147,10 +147,15 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
                 .min(Comparator.comparing(StepProgress::origin))
                 .map(steps -> steps.applyTo(team))
                 // each release pages those names again, so they are not woken for each return of the cause too
-                .map(going -> comesAndGoes && (wasReleased || !isRecent(StepProgress.of(going)))
+                .map(going -> comesAndGoes && (wasReleased || !isNewsTo(going))
                         ? going.with(going.schedule().withEscalated(Map.of()))
                         : going)
                 .orElse(team);
+    }
+
+    /** Whether the cause has fired soon after the last step of a team. */
+    private boolean isNewsTo(AffectedTeam team) {
+        return isRecent(StepProgress.of(team)) && !cause.alert().firedAt().isBefore(team.levelSince());
     }
 
     /** Null if the consequence has not escalated by itself lately. */

@@ -201,7 +201,8 @@ public final class TeamUpdates {
                             stored);
                     begun.add(team);
                 }
-                if (before == null) {
+                // the people of a step that was taken under another cause have yet to hear of this one
+                if (before == null || team.level() > before.level()) {
                     tell(team, RouteEvent.Kind.AFFECTED, null);
                 }
                 running.add(members.key);
