@@ -153,6 +153,7 @@ class MemberChurnIT {
                 kills);
         for (int i = 0; i < staying.size(); i++) {
             assertNothingLeft(before.get(i), after.get(i));
+            assertNoThreadLeft(before.get(i), staying.get(i));
         }
     }
 
@@ -298,10 +299,17 @@ class MemberChurnIT {
         return members.stream().map(ProcessFootprint::of).toList();
     }
 
+    /** A busy member has threads that live for one task, whereas a leaked one is in every count. */
+    private static void assertNoThreadLeft(ProcessFootprint before, ProcessAppliance member) {
+        await().untilAsserted(() -> {
+            ProcessFootprint after = ProcessFootprint.of(member);
+            assertThat(after.threadCount())
+                    .as("threads, more of " + after.threadsSince(before))
+                    .isLessThanOrEqualTo(before.threadCount() + MORE_THREADS);
+        });
+    }
+
     private void assertNothingLeft(ProcessFootprint before, ProcessFootprint after) {
-        assertThat(after.threadCount())
-                .as("threads, more of " + after.threadsSince(before))
-                .isLessThanOrEqualTo(before.threadCount() + MORE_THREADS);
         assertThat(after.heap()).isLessThanOrEqualTo(before.heap() + MORE_HEAP);
         Set<String> added = added(before, after);
         // no meter may grow with each member, except those whose number is fixed: of rules, of old rows of the store,
