@@ -4,6 +4,18 @@
 Code.require_file("pubsub.exs", __DIR__)
 Code.require_file("store.exs", __DIR__)
 ExUnit.start()
+
+# The process of the previous test may still be exiting, and holds its name until then.
+defmodule TestName do
+  def take(name) do
+    former = Process.monitor(name)
+
+    receive do
+      {:DOWN, ^former, _, _, _} -> Process.register(self(), name)
+    end
+  end
+end
+
 Code.require_file("work.exs", __DIR__)
 
 defmodule PollTest do
@@ -59,7 +71,7 @@ defmodule PollTest do
   end
 
   test "a function that is missing is named, and is no fault of the store" do
-    Process.register(self(), :orders)
+    TestName.take(:orders)
     other = [exists: :undefined, consistent_query: :undefined]
 
     assert %{store: :healthy, quorum: :available, problems: [":khepri.exists/3", ":ra.consistent_query/3"]} =
@@ -118,7 +130,7 @@ defmodule BroadcastTest do
   test "broadcasts arrive, and each kind of invalid one is logged once" do
     for {instance, _} <- TocsinForwarder.topics(), do: start_supervised!({Registry, keys: :duplicate, name: instance})
     Store.answers(es3: {:error, :nodedown})
-    Process.register(self(), :exesdb_system_orders)
+    TestName.take(:exesdb_system_orders)
     forwarder = start_supervised!({TocsinForwarder, url: hd(System.argv()), cluster: "observed"})
 
     log =

@@ -4,7 +4,7 @@ defmodule WorkTest do
   alias TocsinForwarder.Poller
 
   setup do
-    Process.register(self(), :exesdb_system_orders)
+    TestName.take(:exesdb_system_orders)
     :ok
   end
 
