@@ -11,7 +11,8 @@ import java.util.TreeSet;
 
 /** A queue with the next deadline of each alert. A deadline that is set again replaces the previous one. */
 public final class Deadlines {
-    private record Entry(Instant at, AlertKey key) {}
+    /** @param awaited whether it was {@linkplain #plan planned} before its time */
+    private record Entry(Instant at, AlertKey key, boolean awaited) {}
 
     /** Deadlines of the same instant have a fixed order, which a reload does not change. All keys have the same cluster. */
     private static final Comparator<Entry> ORDER = Comparator.comparing(Entry::at)
@@ -28,13 +29,35 @@ public final class Deadlines {
 
     /** Sets the deadline of a key; null removes it. */
     public void set(AlertKey key, Instant at) {
+        put(key, at, false);
+    }
+
+    /**
+     * Sets the deadline of a key, unless the one that it has waited for has come and is still to be run. For example, a node fails just as
+     * a flapping alert on it becomes calm. The next deadline of that alert is then computed from now on, and so lacks the calm.
+     *
+     * @param at null for none; one in the past counts as now
+     */
+    public void plan(AlertKey key, Instant at, Instant now) {
+        Entry old = byKey.get(key);
+        if (old != null && old.awaited && !old.at.isAfter(now)) {
+            put(key, now, true);
+        } else if (at != null && !at.isAfter(now)) {
+            // overdue deadlines run in the order of the keys, as a reload may restore their facts with other instants
+            put(key, now, false);
+        } else {
+            put(key, at, true);
+        }
+    }
+
+    private void put(AlertKey key, Instant at, boolean awaited) {
         Entry old = byKey.get(key);
         if (old != null && old.at.equals(at)) {
             return;
         }
         remove(key);
         if (at != null) {
-            Entry entry = new Entry(at, key);
+            Entry entry = new Entry(at, key, awaited);
             byKey.put(key, entry);
             queue.add(entry);
         }

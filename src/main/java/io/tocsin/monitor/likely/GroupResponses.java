@@ -88,11 +88,10 @@ public final class GroupResponses {
     }
 
     /**
-     * Whether an alert would only get back an acknowledgement that has ended for it: one that it has passed on itself, or for a server that
-     * of an outage which is over.
+     * Whether an alert would only get back an acknowledgement that has ended for it. Either it has passed that one on itself, or it is
+     * about a dead server, and the alert that was acknowledged is over.
      */
     private boolean hasOutlasted(Life life, Life answered) {
-
         Set<String> seen = new HashSet<>();
         GroupState.Cover cover = answered.tracking().group().cover();
         while (cover != null && seen.add(cover.alertId())) {

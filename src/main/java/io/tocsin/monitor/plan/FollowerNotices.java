@@ -110,16 +110,15 @@ public final class FollowerNotices {
 
     /** A colleague who passes the alert on wants somebody woken, and so do the steps of a late cause that its leader lacks. */
     private boolean isPagedByLeader(Notice notice) {
+        // a problem that returns may be ahead of its leader, whose steps then have not reached the same people
+        boolean waitsForLeader = life.tracking().group().paused()
+                && life.tracking().escalatedTo().isEmpty();
         return notice.skipped() == null
                 && notice.occasion() != Notice.Occasion.REQUEST
                 && (notice.news().kind() != ChangeKind.ESCALATED
                         || life.tracking().group().paused())
                 && (notice.audience() == null || notice.audience().team() == null)
-                && (leader == null // a problem that returns may be ahead of its leader, and its steps are not
-                        // taken twice
-                        || life.tracking().group().paused()
-                                && life.tracking().escalatedTo().isEmpty()
-                        || knowsLeader(notice.receiver()));
+                && (leader == null || waitsForLeader || knowsLeader(notice.receiver()));
     }
 
     /** A receiver whose hours have ended may still take the leader for acknowledged when it no longer is. */

@@ -538,9 +538,7 @@ public final class AlertRegistry {
             return;
         }
         session.view().sources().kept().put(life);
-        Instant next = evidence.nextDeadline(life, now);
-        // overdue deadlines run in the order of the keys, as a reload may restore their facts with other instants
-        deadlines.set(key, next != null && next.isBefore(now) ? now : next);
+        deadlines.plan(key, evidence.nextDeadline(life, now), now);
         List<Because> awaited = evidence.awaited(life, now);
         if (awaited.isEmpty()) {
             session.awaited().stop(key);

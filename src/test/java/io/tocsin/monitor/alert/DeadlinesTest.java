@@ -26,6 +26,22 @@ class DeadlinesTest {
         assertThat(deadlines.next()).isNull();
     }
 
+    @Test
+    void deadlineThatHasComeIsRunThoughAnotherIsPlannedInThatInstant() {
+        deadlines.plan(MEMORY, MonitorFixture.at(10), MonitorFixture.at(0));
+        deadlines.plan(MEMORY, MonitorFixture.at(30), MonitorFixture.at(10));
+        deadlines.plan(MEMORY, null, MonitorFixture.at(10));
+        assertThat(deadlines.due(MonitorFixture.at(10))).containsExactly(MEMORY);
+    }
+
+    @Test
+    void overdueDeadlineThatIsMetInTheSameInstantIsNotRunAgain() {
+        deadlines.plan(MEMORY, MonitorFixture.at(5), MonitorFixture.at(10));
+        assertThat(deadlines.next()).isEqualTo(MonitorFixture.at(10));
+        deadlines.plan(MEMORY, MonitorFixture.at(30), MonitorFixture.at(10));
+        assertThat(deadlines.next()).isEqualTo(MonitorFixture.at(30));
+    }
+
     /** An alert that is silenced for a week and changes with each reading has a new deadline each time. */
     @Test
     void replacedDeadlineTakesNoMemory() {
