@@ -1,17 +1,39 @@
 package io.tocsin.night;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Shrinks a failing night, and writes it to {@code target/nights}: as data, as a transcript, and as a scenario with its rules. */
 final class FailureReport {
     private static final Path FOLDER = Path.of("target", "nights");
 
+    /** Shrinking takes a while, and further failures are likely to have the same cause. */
+    private static final int MOST_REPORTED = 5;
+
     private FailureReport() {}
+
+    /** Plays nights by their names, and goes on after the first failures, so that one long run shows several. */
+    static void assertAllPass(Simulation simulation, Stream<Map.Entry<String, Night>> nights) {
+        List<AssertionError> failures = nights.<AssertionError>mapMulti((night, failed) -> {
+                    try {
+                        assertPasses(simulation, night.getKey(), night.getValue());
+                    } catch (AssertionError failure) {
+                        failed.accept(failure);
+                    }
+                })
+                .limit(MOST_REPORTED)
+                .toList();
+        assertAll(failures.stream().map(failure -> () -> {
+            throw failure;
+        }));
+    }
 
     /** Fails for each violation that is not on the list of known faults. */
     static void assertPasses(Simulation simulation, String name, Night night) {

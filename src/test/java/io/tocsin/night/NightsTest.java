@@ -2,6 +2,7 @@ package io.tocsin.night;
 
 import io.tocsin.Release;
 import io.tocsin.Slow;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,9 @@ class NightsTest {
     }
 
     private static void play(NightKind kind, long first, int nights) {
-        LongStream.range(first, first + nights)
-                .forEach(seed -> FailureReport.assertPasses(SIMULATION, kind.nameOf(seed), kind.night(seed)));
+        FailureReport.assertAllPass(
+                SIMULATION,
+                LongStream.range(first, first + nights)
+                        .mapToObj(seed -> Map.entry(kind.nameOf(seed), kind.night(seed))));
     }
 }

@@ -54,6 +54,6 @@ class ShortHistoriesTest {
     }
 
     private static void play(SmallSite site, int events) {
-        site.nights(events).forEach((name, night) -> FailureReport.assertPasses(SIMULATION, name, night));
+        FailureReport.assertAllPass(SIMULATION, site.nights(events).entrySet().stream());
     }
 }
