@@ -213,7 +213,7 @@ public final class StandIns {
     private Map<Paging.Report, Notice> reports() {
         Map<Paging.Report, Notice> reports = new LinkedHashMap<>();
         for (Audience audience : audiences) {
-            if (audience.severity() != Severity.CRITICAL || life.tracking().isNormal() || !recipients.hasFailures()) {
+            if (!recipients.hasFailures() || life.tracking().isNormal() || !hasCriticalProblem(audience)) {
                 continue;
             }
             Set<String> shared = recipients.withoutPeople(alert, audience.names());
@@ -230,6 +230,19 @@ public final class StandIns {
         }
         reports.keySet().removeAll(life.tracking().paging().reported());
         return reports;
+    }
+
+    /** A team's warnings under a cause have their own steps, which may be the first to try a person whom its critical alerts need too. */
+    private boolean hasCriticalProblem(Audience audience) {
+        return audiences.stream()
+                .filter(one -> one.severity() == Severity.CRITICAL)
+                .anyMatch(one -> one == audience
+                        || one.team() != null
+                                && audience.team() != null
+                                && one.team()
+                                        .route()
+                                        .names()
+                                        .containsAll(audience.team().route().names()));
     }
 
     /** The unreachable people whom the alert has tried for a name, or tries now. One who has only come on call meanwhile is not. */
