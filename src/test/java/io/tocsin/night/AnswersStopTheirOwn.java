@@ -192,17 +192,21 @@ final class AnswersStopTheirOwn implements Invariant {
         return new Span(Math.max(since, last + 1), from + ThreePromises.PATIENCE);
     }
 
-    /** A step whose people cannot be reached is taken at once on the way to a later one, and is one message with the first page. */
+    /**
+     * A step whose people cannot be reached is taken at once on the way to a later one or to the default escalation, and is one message with
+     * the first page.
+     */
     private static boolean isTakenWithALaterStep(Manual manual, Message call, Route route, Row.Step step) {
         Span then = new Span(call.decidedAt(), call.decidedAt());
         List<String> people = step.to().stream()
                 .flatMap(name -> manual.members(name).stream())
                 .toList();
+        Stream<String> laterNames = route.steps().stream()
+                .filter(later -> later.after() > step.after())
+                .flatMap(later -> later.to().stream());
         return people.contains(Installation.person(call.receiver()))
                 && people.stream().allMatch(person -> manual.isUnreachable(person, then))
-                && route.steps().stream()
-                        .filter(later -> later.after() > step.after())
-                        .flatMap(later -> later.to().stream())
+                && Stream.concat(laterNames, Stream.of("oncall"))
                         .filter(name -> !step.to().contains(name))
                         .anyMatch(name -> manual.deliveries.attempts().stream()
                                 .anyMatch(one -> one.alert() == call.alert()

@@ -125,6 +125,14 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void lastStepOfAnUnreachableRotaIsUsedUpOnlyIfTheDefaultEscalationCalls() {
+        assertFinds(
+                KeptNights.read("last-step-is-used-up-for-an-unreachable-rota"),
+                MISSED,
+                without(to("ops-a-phone").and(between(1400, 1500))));
+    }
+
+    @Test
     void teamInheritsNoLevelBeforeItsTime() {
         assertFinds(
                 KeptNights.read("inherited-level-comes-early"),
