@@ -175,6 +175,7 @@ final class AnswersStopTheirOwn implements Invariant {
                                     && call.alert().endedAt > alert.firedAt)
                     && (manual.mayBeStep(call, alert, step)
                             || isOnTheClockOfItsTeam(manual, call, step)
+                            || isStepOfANewCause(call, alert)
                             || isTakenWithALaterStep(manual, call, route, step))) {
                 last = call.at();
                 asCause = !episode.contains(call.alert());
@@ -212,6 +213,14 @@ final class AnswersStopTheirOwn implements Invariant {
                                 .anyMatch(one -> one.alert() == call.alert()
                                         && one.decidedAt() == call.decidedAt()
                                         && manual.wentTo(one, name)));
+    }
+
+    /** A cause that escalates as it fires sends one message for both. As any of its steps, that stands for the next one of a team. */
+    private static boolean isStepOfANewCause(Message call, History alert) {
+        return call.alert() != alert
+                && call.decidedAt() == call.alert().firedAt
+                && call.alert().revisions.stream()
+                        .anyMatch(one -> one.change() == ChangeKind.ESCALATED && one.at() == call.decidedAt());
     }
 
     /** A step that a team has reached under another alert goes out with the news of its present cause. */

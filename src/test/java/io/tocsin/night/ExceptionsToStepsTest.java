@@ -133,6 +133,15 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void stepOfANewCauseStandsForThatOfATeamOnlyIfItCallsTheSamePerson() {
+        assertFinds(
+                KeptNights.read("cause-fires-with-the-step-of-a-team"),
+                MISSED,
+                again(to("ops-b-phone"), "manager-phone", 0)
+                        .andThen(without(to("ops-b-phone").and(between(1100, 1200)))));
+    }
+
+    @Test
     void teamInheritsNoLevelBeforeItsTime() {
         assertFinds(
                 KeptNights.read("inherited-level-comes-early"),

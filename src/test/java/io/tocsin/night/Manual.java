@@ -545,7 +545,6 @@ final class Manual {
 
     /** Whether a call may be that of a step for an alert. A step that is due when an alert fires or returns, or with a reminder, goes out with that news. */
     boolean mayBeStep(Transcript.Message call, History alert, Row.Step step) {
-
         int fired = Math.min(
                 episodes.first(alert).firedAt,
                 call.at() == call.alert().firedAt ? episodes.first(call.alert()).firedAt : Span.NEVER);

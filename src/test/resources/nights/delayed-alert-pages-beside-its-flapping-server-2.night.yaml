@@ -1,0 +1,117 @@
+# a consequence is notified too early: web-chat gets "fired LoginFails n4{team=web}" at 03:30:18 (LoginFails)
+seed: 1211373
+installation:
+  teams: [db, shop, web]
+  nodes:
+  - {name: n1, team: web, env: prod, place: sw1, appTeam: db}
+  - {name: n2, team: web, env: prod, place: sw1}
+  - {name: n3, team: db, env: prod, place: sw1}
+  - {name: n4, team: db, env: prod, place: sw2}
+  - {name: n5, team: web, env: prod, place: sw2}
+  quorum: []
+  rows:
+  - {labels: [{label: env, values: [test]}], receivers: [], steps: [], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [shop]}], hours: 03:48:00-27:36:00, receivers: [shop-chat, shop-pager, shop-lead], steps: [{to: [shop-oncall], after: 180}, {to: [shop-lead], after: 1440}], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [web]}], hours: 03:48:00-27:36:00, receivers: [web-chat, web-lead], steps: [], groupWait: 30, continues: true, delay: 300, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [web]}], severity: critical, hours: 03:48:00-27:36:00, receivers: [web-pager], steps: [{to: [web-oncall], after: 420}, {to: [web-oncall, web-lead], after: 780}], groupWait: 30, delay: 300, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [web]}], hours: 03:36:00-03:48:00, receivers: [], steps: [], groupWait: 30, groupBy: "", unless: []}
+  windows: []
+  handover: 4200
+events:
+- ContactMethod: {span: 03:00:00, receiver: db-a-phone, every: 540}
+- ContactMethod: {span: 03:00:00, receiver: db-a-ownpager}
+- ContactMethod: {span: 03:00:00, receiver: db-b-phone, every: 420}
+- ContactMethod: {span: 03:00:00, receiver: db-b-call, onlyCritical: true}
+- QuietHours: {span: 03:00:00-03:27:00, person: db-b}
+- ContactMethod: {span: 03:00:00, receiver: db-lead-phone}
+- ContactMethod: {span: 03:00:00, receiver: db-lead-ownpager, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: shop-a-phone, every: 600, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: shop-a-ownpager}
+- ContactMethod: {span: 03:00:00, receiver: shop-b-phone}
+- ContactMethod: {span: 03:00:00, receiver: shop-lead-phone, every: 420}
+- ContactMethod: {span: 03:00:00, receiver: shop-lead-call, every: 600, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: shop-lead-ownpager}
+- ContactMethod: {span: 03:00:00, receiver: web-a-phone}
+- ContactMethod: {span: 03:00:00, receiver: web-a-call, after: 480, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: web-a-ownpager}
+- ContactMethod: {span: 03:00:00, receiver: web-b-phone}
+- QuietHours: {span: 03:00:00-03:34:00, person: web-b}
+- ContactMethod: {span: 03:00:00, receiver: web-lead-phone}
+- ContactMethod: {span: 03:00:00, receiver: web-lead-ownpager}
+- ContactMethod: {span: 03:00:00, receiver: ops-a-phone}
+- ContactMethod: {span: 03:00:00, receiver: ops-a-call, every: 540}
+- QuietHours: {span: 03:00:00-04:10:00, person: ops-a}
+- ContactMethod: {span: 03:00:00, receiver: ops-b-phone}
+- ContactMethod: {span: 03:00:00, receiver: ops-b-ownpager, onlyCritical: true}
+- ContactMethod: {span: 03:00:00, receiver: manager-phone}
+- ContactMethod: {span: 03:00:00, receiver: manager-ownpager}
+- RuleException: {span: 03:00:00, type: CheckoutFails, hold: 300}
+- SteadyScrapes: {span: 03:00:00, every: 30}
+- Takeover: {span: 03:09:51-03:13:24, rota: web-oncall, person: web-a}
+- Firing: {span: 03:10:55-03:14:58, name: CheckoutFails, node: n2, labels: {instance: n2:9038, job: service-9038, severity: critical, team: web}}
+- Takeover: {span: 03:12:04-04:07:04, rota: web-oncall, person: db-lead}
+- Outage: {span: 03:13:24-03:14:29, nodes: [n4, n5]}
+- Answer: {span: 03:13:55, choice: 3}
+- Chosen: {span: 03:13:55, receiver: slack, alert: "nodes_unreachable switch sw2"}
+- Restart: {span: 03:15:54}
+- Firing: {span: 03:16:04-03:20:04, name: CheckoutFails, node: n2, labels: {instance: n2:9038, job: service-9038, severity: critical, team: web}}
+- QuietHours: {span: 03:17:00-03:51:00, person: web-a}
+- HandBack: {span: 03:17:12, kind: CHANGE_DURATION, choice: 599, lasts: 60}
+- Outage: {span: 03:17:23-03:18:28, nodes: [n4, n5]}
+- Answer: {span: 03:17:47, choice: 587}
+- Chosen: {span: 03:17:47, receiver: slack, alert: "nodes_unreachable switch sw2"}
+- Answer: {span: 03:17:57, choice: 425}
+- Answer: {span: 03:18:10, choice: 884}
+- Answer: {span: 03:18:13, choice: 155}
+- HandBack: {span: 03:19:26, kind: WITHDRAW, choice: 817, lasts: 120}
+- Firing: {span: 03:21:07-03:25:13, name: CheckoutFails, node: n2, labels: {instance: n2:9038, job: service-9038, severity: critical, team: web}}
+- Outage: {span: 03:21:22-03:22:27, nodes: [n4, n5]}
+- Answer: {span: 03:21:28, choice: 792}
+- HandBack: {span: 03:21:28, kind: CHANGE_DURATION, choice: 185, lasts: 60}
+- HandBack: {span: 03:21:28, kind: PASS_ON, choice: 652, lasts: 180}
+- Answer: {span: 03:21:49, choice: 83}
+- Chosen: {span: 03:21:49, receiver: slack, alert: "nodes_unreachable switch sw2"}
+- Answer: {span: 03:21:51, choice: 469}
+- HandBack: {span: 03:21:52, kind: WITHDRAW, choice: 288, lasts: 300}
+- Answer: {span: 03:22:02, choice: 789}
+- HandBack: {span: 03:22:02, kind: PASS_ON, choice: 335, lasts: 60}
+- Chosen: {span: 03:22:02, receiver: slack, alert: "nodes_unreachable switch sw2"}
+- QuietHours: {span: 03:23:00-03:50:00, person: manager}
+- HandBack: {span: 03:24:42, kind: PASS_ON, choice: 447, lasts: 300}
+- Firing: {span: 03:25:18-03:52:24, name: LoginFails, node: n4, labels: {instance: n4:9048, job: service-9048, severity: critical, team: web}}
+- FullDisk: {span: 03:25:18-03:52:24, node: n1, criticalFrom: 2637}
+- Outage: {span: 03:25:21-03:26:26, nodes: [n4, n5]}
+- HandBack: {span: 03:25:31, kind: PASS_ON, choice: 307, lasts: 420}
+- Answer: {span: 03:25:53, choice: 941}
+- Chosen: {span: 03:25:53, receiver: manager-phone, alert: "nodes_unreachable switch sw2"}
+- Answer: {span: 03:25:57, choice: 720}
+- Firing: {span: 03:26:19-03:30:22, name: CheckoutFails, node: n2, labels: {instance: n2:9038, job: service-9038, severity: critical, team: web}}
+- Answer: {span: 03:26:27, choice: 173}
+- HandBack: {span: 03:26:59, kind: PASS_ON, choice: 233, lasts: 60}
+- HandBack: {span: 03:28:19, kind: PASS_ON, choice: 908, lasts: 60}
+- Outage: {span: 03:29:20-03:30:25, nodes: [n4, n5]}
+- Answer: {span: 03:29:36, choice: 655}
+- Chosen: {span: 03:29:36, receiver: shop-lead-phone, alert: "nodes_unreachable switch sw2"}
+- Answer: {span: 03:30:02, choice: 119}
+- Answer: {span: 03:30:15, choice: 47}
+- Answer: {span: 03:30:17, choice: 128}
+- Answer: {span: 03:30:20, choice: 799}
+- Chosen: {span: 03:30:20, receiver: web-pager, alert: "LoginFails n4{team=web}"}
+- HandBack: {span: 03:30:54, kind: PASS_ON, choice: 311, lasts: 420}
+- HandBack: {span: 03:31:22, kind: WITHDRAW, choice: 623, lasts: 240}
+- Answer: {span: 03:31:33, choice: 402}
+- Answer: {span: 03:31:33, choice: 134}
+- Chosen: {span: 03:31:33, receiver: web-lead-phone, alert: "disk_usage n1/prod,n1:9100,node,/data,sw1"}
+- Chosen: {span: 03:31:33, receiver: manager-ownpager, alert: "LoginFails n4{team=web}"}
+- QuietHours: {span: 03:33:00-04:14:00, person: shop-lead}
+- Outage: {span: 03:33:19-03:34:24, nodes: [n4, n5]}
+- HandBack: {span: 03:33:47, kind: WITHDRAW, choice: 901, lasts: 60}
+- Answer: {span: 03:33:54, choice: 979}
+- Chosen: {span: 03:33:54, receiver: shop-lead-phone, alert: "nodes_unreachable switch sw2"}
+- QuietHours: {span: 03:34:00-04:37:00, person: ops-b}
+- Answer: {span: 03:34:11, choice: 514}
+- Chosen: {span: 03:34:11, receiver: web-lead-phone, alert: "LoginFails n4{team=web}"}
+- Answer: {span: 03:35:46, choice: 457, lasts: 123}
+- HandBack: {span: 03:37:54, kind: CHANGE_DURATION, choice: 512, lasts: 240}
+- QuietHours: {span: 03:41:00-04:02:00, person: db-a}
+- HandBack: {span: 03:42:14, kind: WITHDRAW, choice: 604, lasts: 300}

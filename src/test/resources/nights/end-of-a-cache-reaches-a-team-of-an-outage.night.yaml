@@ -1,0 +1,152 @@
+# somebody off the route is informed: shop-a-phone gets "resolved redis_down n31/redis_up{env=prod, instance=n31:9100, job=node, switch=sw3}" at 03:49:05 (back to normal)
+seed: 1211488
+installation:
+  teams: [db, shop, web]
+  nodes:
+  - {name: n25, team: shop, env: prod, place: sw4}
+  - {name: n31, team: db, env: prod, place: sw3}
+  - {name: n14, team: db, env: prod, place: sw4}
+  - {name: n20, team: db, env: prod, place: sw4}
+  - {name: n28, team: db, env: prod, place: sw3}
+  - {name: n18, team: db, env: prod, place: sw3}
+  - {name: n7, team: db, env: prod, place: sw5}
+  - {name: n24, team: db, env: prod, place: sw4}
+  - {name: n11, team: db, env: prod, place: sw5}
+  - {name: n26, team: shop, env: prod, place: sw5}
+  - {name: n29, team: shop, env: prod, place: sw5}
+  - {name: n9, team: shop, env: prod, place: sw3}
+  - {name: n8, team: db, env: prod, place: sw3}
+  - {name: n13, team: db, env: prod, place: sw4}
+  - {name: n21, team: shop, env: test, place: sw5}
+  - {name: n17, team: shop, env: prod, place: sw5}
+  - {name: n30, team: db, env: prod, place: sw5}
+  - {name: n2, team: shop, env: prod, place: sw2}
+  - {name: n1, team: web, env: prod, place: sw3}
+  - {name: n5, team: db, env: prod, place: sw4}
+  - {name: n27, team: web, env: prod, place: sw5}
+  - {name: n10, team: web, env: prod, place: sw1}
+  - {name: n4, team: db, env: prod, place: sw2}
+  - {name: n3, team: web, env: prod, place: sw4}
+  - {name: n15, team: shop, env: prod, place: sw1}
+  - {name: n19, team: shop, env: prod, place: sw2}
+  - {name: n12, team: web, env: prod, place: sw4}
+  - {name: n23, team: shop, env: test, place: sw3}
+  - {name: n22, team: db, env: prod, place: sw2}
+  - {name: n16, team: db, env: prod, place: sw1}
+  - {name: n6, team: db, env: prod, place: sw2}
+  - {name: n32, team: db, env: prod, place: sw4}
+  quorum: []
+  rows:
+  - {labels: [{label: env, values: [test]}], receivers: [], steps: [], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [db]}], receivers: [db-chat], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [shop]}], hours: 03:10:00-03:55:00, receivers: [shop-chat], steps: [{to: [shop-oncall], after: 480}], groupBy: "", unless: []}
+  - {labels: [{label: team, values: [shop]}], severity: critical, receivers: [shop-oncall], steps: [{to: [shop-oncall], after: 180}, {to: [shop-lead], after: 780}], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [web]}], hours: 03:25:00-09:40:00, receivers: [web-chat], steps: [{to: [web-oncall], after: 480}, {to: [web-oncall, web-lead], after: 1200}], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [web]}], severity: critical, receivers: [web-oncall], steps: [], groupBy: "", unless: []}
+  - {labels: [], receivers: [noc], steps: [{to: [oncall], after: 420}, {to: [manager], after: 1260, every: 780}], groupWait: 30, groupBy: "", unless: []}
+  windows: []
+  handover: 1140
+events:
+- DependsOn: {span: 03:00:00, node: n20, upstream: [n25]}
+- LaterCall: {span: 03:00:00, person: db-b, after: 120}
+- LaterCall: {span: 03:00:00, person: db-lead, after: 240}
+- LaterCall: {span: 03:00:00, person: shop-a, after: 480}
+- DeadMethod: {span: 03:00:00-03:29:00, receiver: shop-a-phone}
+- DeadMethod: {span: 03:00:00-03:25:00, receiver: shop-a-call}
+- LaterCall: {span: 03:00:00, person: shop-b, after: 660}
+- LaterCall: {span: 03:00:00, person: shop-lead, after: 180}
+- LaterCall: {span: 03:00:00, person: web-a, after: 120}
+- LaterCall: {span: 03:00:00, person: web-b, after: 420}
+- LaterCall: {span: 03:00:00, person: web-lead, after: 600}
+- LaterCall: {span: 03:00:00, person: ops-a, after: 240}
+- DeadMethod: {span: 03:00:00-03:21:00, receiver: ops-b-phone}
+- LaterCall: {span: 03:00:00, person: manager, after: 420}
+- Outage: {span: 03:19:00-03:20:20, nodes: [n25, n31, n14, n20, n28, n18, n7]}
+- LayerFault: {span: 03:20:36-03:35:41, node: n14, layer: DISK}
+- Silence: {span: 03:20:37-03:38:04, matchers: [{label: node, values: [n31]}]}
+- LayerFault: {span: 03:20:48-03:22:06, node: n25, layer: PROBE}
+- Answer: {span: 03:21:31, choice: 988}
+- Chosen: {span: 03:21:31, receiver: shop-chat, alert: "component_unhealthy n25/site{env=prod, instance=n25:9100, job=node, switch=sw4}"}
+- Outage: {span: 03:22:12-03:23:27, nodes: [n25, n31, n14, n20, n28, n18, n7]}
+- Answer: {span: 03:22:20, choice: 761}
+- Chosen: {span: 03:22:20, receiver: db-chat, alert: "disk_usage n14/prod,n14:9100,node,/srv,sw4"}
+- Answer: {span: 03:22:30, choice: 859}
+- Answer: {span: 03:22:45, choice: 440}
+- HandBack: {span: 03:22:45, kind: WITHDRAW, choice: 198, lasts: 60}
+- LayerFault: {span: 03:22:51-03:24:20, node: n25, layer: PROBE}
+- HandBack: {span: 03:25:16, kind: CHANGE_DURATION, choice: 404, lasts: 240}
+- Outage: {span: 03:25:18-03:27:18, nodes: [n25, n31, n14, n20, n28, n18, n7]}
+- LayerFault: {span: 03:25:25-03:26:50, node: n25, layer: PROBE}
+- Answer: {span: 03:25:40, choice: 302}
+- Chosen: {span: 03:25:40, receiver: db-chat, alert: "disk_usage n14/prod,n14:9100,node,/srv,sw4"}
+- Answer: {span: 03:25:45, choice: 933}
+- HandBack: {span: 03:25:45, kind: PASS_ON, choice: 415, lasts: 120}
+- LayerFault: {span: 03:26:26-03:35:45, node: n31, layer: PROXY}
+- HandBack: {span: 03:26:31, kind: WITHDRAW, choice: 32}
+- Answer: {span: 03:26:57, choice: 82}
+- Chosen: {span: 03:26:57, receiver: db-chat, alert: "disk_usage n14/prod,n14:9100,node,/srv,sw4"}
+- LayerFault: {span: 03:27:08-03:28:11, node: n31, layer: CACHE}
+- Answer: {span: 03:27:13, choice: 196}
+- Chosen: {span: 03:27:13, receiver: db-chat, alert: "nodes_down n14 and others"}
+- Answer: {span: 03:27:17, choice: 116}
+- Chosen: {span: 03:27:17, receiver: db-chat, alert: "nodes_down n14 and others"}
+- LayerFault: {span: 03:27:29-03:35:34, node: n14, layer: PROBE}
+- LayerFault: {span: 03:27:59-03:43:30, node: n25, layer: PROBE}
+- Press: {span: 03:28:02, choice: 820}
+- HandBack: {span: 03:28:02, kind: CHANGE_DURATION, choice: 862, lasts: 120}
+- Chosen: {span: 03:28:02, receiver: db-chat, alert: "component_unhealthy n14/site{env=prod, instance=n14:9100, job=node, switch=sw4}"}
+- Outage: {span: 03:28:38-03:30:07, nodes: [n25, n31, n14, n20, n28, n18, n7]}
+- LayerFault: {span: 03:29:50-03:31:22, node: n31, layer: CACHE}
+- Outage: {span: 03:31:02-03:32:12, nodes: [n25, n31, n14, n20, n28, n18, n7]}
+- HandBack: {span: 03:31:21, kind: PASS_ON, choice: 469, lasts: 420}
+- HandBack: {span: 03:32:13, kind: PASS_ON, choice: 777, lasts: 420}
+- HandBack: {span: 03:32:14, kind: CHANGE_DURATION, choice: 165, lasts: 120}
+- LayerFault: {span: 03:32:42-03:49:05, node: n31, layer: CACHE}
+- HandBack: {span: 03:33:05, kind: WITHDRAW, choice: 853, lasts: 120}
+- Outage: {span: 03:34:04-03:35:34, nodes: [n25, n31, n14, n20, n28, n18, n7]}
+- HandBack: {span: 03:34:21, kind: WITHDRAW, choice: 563, lasts: 60}
+- HandBack: {span: 03:34:22, kind: PASS_ON, choice: 173, lasts: 120}
+- Takeover: {span: 03:34:43-04:05:43, rota: db-oncall, person: db-a}
+- Answer: {span: 03:35:26, choice: 485}
+- Chosen: {span: 03:35:26, receiver: db-chat, alert: "disk_usage n14/prod,n14:9100,node,/srv,sw4"}
+- Outage: {span: 03:36:58-03:39:16, nodes: [n25, n31, n14, n20, n28, n18, n7]}
+- Answer: {span: 03:37:05, choice: 652}
+- Chosen: {span: 03:37:05, receiver: noc, alert: "nodes_down n14 and others"}
+- Answer: {span: 03:37:17, choice: 452}
+- Chosen: {span: 03:37:17, receiver: db-chat, alert: "nodes_down n14 and others"}
+- HandBack: {span: 03:37:25, kind: WITHDRAW, choice: 928, lasts: 60}
+- Answer: {span: 03:37:41, choice: 806}
+- HandBack: {span: 03:37:41, kind: WITHDRAW, choice: 774, lasts: 300}
+- Chosen: {span: 03:37:41, receiver: shop-chat, alert: "component_unhealthy n25/site{env=prod, instance=n25:9100, job=node, switch=sw4}"}
+- Answer: {span: 03:37:50, choice: 15}
+- Chosen: {span: 03:37:50, receiver: shop-b-phone, alert: "nodes_down n14 and others"}
+- HandBack: {span: 03:38:08, kind: WITHDRAW, choice: 811, lasts: 240}
+- OutageResponse: {span: 03:38:10, kind: ACKNOWLEDGE_FOR_A_TEAM, choice: 202}
+- Chosen: {span: 03:38:10, receiver: ops-a-phone, alert: "nodes_down n14 and others"}
+- HandBack: {span: 03:38:11, kind: WITHDRAW, choice: 578, lasts: 180}
+- Outage: {span: 03:38:36-03:48:36, nodes: [n24, n11, n26]}
+- HandBack: {span: 03:38:39, kind: WITHDRAW, choice: 112, lasts: 420}
+- Answer: {span: 03:39:03, choice: 926}
+- Chosen: {span: 03:39:03, receiver: shop-b-phone, alert: "component_unhealthy n25/site{env=prod, instance=n25:9100, job=node, switch=sw4}"}
+- HandBack: {span: 03:40:51, kind: WITHDRAW, choice: 635, lasts: 120}
+- OutageResponse: {span: 03:41:07, kind: ACKNOWLEDGE_FOR_A_TEAM, choice: 435}
+- Chosen: {span: 03:41:07, receiver: db-chat, alert: "nodes_down n14 and others"}
+- Takeover: {span: 03:41:31-04:13:31, rota: oncall, person: ops-a}
+- DeadMethod: {span: 03:43:38-04:21:38, receiver: db-lead-phone}
+- HandBack: {span: 03:43:43, kind: WITHDRAW, choice: 102, lasts: 420}
+- Takeover: {span: 03:44:16-03:51:16, rota: web-oncall, person: web-b}
+- HandBack: {span: 03:45:05, kind: CHANGE_DURATION, choice: 191, lasts: 120}
+- HandBack: {span: 03:45:47, kind: WITHDRAW, choice: 738, lasts: 300}
+- Takeover: {span: 03:47:30-04:26:30, rota: shop-oncall, person: shop-a}
+- DeadMethod: {span: 03:49:16-05:04:16, receiver: ops-a-phone}
+- DeadMethod: {span: 03:49:16-04:21:16, receiver: ops-a-call}
+- Outage: {span: 04:58:57-05:04:57, nodes: [n17, n30, n2, n1, n5, n27, n10]}
+- Outage: {span: 04:59:16-05:06:16, nodes: [n25, n31, n14, n20, n28, n18, n7]}
+- Answer: {span: 05:01:52, choice: 317}
+- Chosen: {span: 05:01:52, receiver: web-chat, alert: "nodes_unreachable switch sw3"}
+- Answer: {span: 05:02:00, choice: 455}
+- Chosen: {span: 05:02:00, receiver: web-chat, alert: "nodes_unreachable switch sw3"}
+- Restart: {span: 05:04:58}
+- Answer: {span: 05:05:19, choice: 550}
+- Chosen: {span: 05:05:19, receiver: db-chat, alert: "nodes_down n1 and others"}
+- HandBack: {span: 05:10:27, kind: WITHDRAW, choice: 15, lasts: 180}
