@@ -175,7 +175,7 @@ final class AnswersStopTheirOwn implements Invariant {
                                     && call.alert().endedAt > alert.firedAt)
                     && (manual.mayBeStep(call, alert, step)
                             || isOnTheClockOfItsTeam(manual, call, step)
-                            || isStepOfANewCause(call, alert)
+                            || step.equals(route.steps().get(0)) && isStepOfANewCause(manual, call, alert)
                             || isTakenWithALaterStep(manual, call, route, step))) {
                 last = call.at();
                 asCause = !episode.contains(call.alert());
@@ -205,9 +205,12 @@ final class AnswersStopTheirOwn implements Invariant {
         Stream<String> laterNames = route.steps().stream()
                 .filter(later -> later.after() > step.after())
                 .flatMap(later -> later.to().stream());
+        boolean reachesNobody = route.names().stream()
+                .flatMap(name -> manual.members(name).stream())
+                .allMatch(person -> manual.isUnreachable(person, then));
         return people.contains(Installation.person(call.receiver()))
                 && people.stream().allMatch(person -> manual.isUnreachable(person, then))
-                && Stream.concat(laterNames, Stream.of("oncall"))
+                && Stream.concat(laterNames, Stream.ofNullable(reachesNobody ? "oncall" : null))
                         .filter(name -> !step.to().contains(name))
                         .anyMatch(name -> manual.deliveries.attempts().stream()
                                 .anyMatch(one -> one.alert() == call.alert()
@@ -215,9 +218,9 @@ final class AnswersStopTheirOwn implements Invariant {
                                         && manual.wentTo(one, name)));
     }
 
-    /** A cause that escalates as it fires sends one message for both. As any of its steps, that stands for the next one of a team. */
-    private static boolean isStepOfANewCause(Message call, History alert) {
-        return call.alert() != alert
+    /** A cause that escalates as it fires sends one message for both. As any of its steps, that stands for the first one of a team. */
+    private static boolean isStepOfANewCause(Manual manual, Message call, History alert) {
+        return manual.mayCause(call.alert(), alert)
                 && call.decidedAt() == call.alert().firedAt
                 && call.alert().revisions.stream()
                         .anyMatch(one -> one.change() == ChangeKind.ESCALATED && one.at() == call.decidedAt());
