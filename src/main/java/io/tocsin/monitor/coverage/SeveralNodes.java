@@ -378,7 +378,10 @@ public final class SeveralNodes implements AlertFollower {
                 mentions.shown(via != null && mentions.messages().containsKey(via) ? via : null, until);
         boolean isRecorded =
                 shown.stream().anyMatch(one -> one.type().equals(cause.alert().alertType()));
-        return new HashSet<>(isRecorded ? shown : named(cause, until));
+        Set<ShownAlert> answered = new HashSet<>(isRecorded ? shown : named(cause, until));
+        // a response to a warning is not given for what its messages named while it was still critical
+        answered.removeIf(one -> one.severity().compareTo(cause.alert().severity()) > 0);
+        return answered;
     }
 
     private OutageResponse given(

@@ -188,10 +188,7 @@ public final class OutageResponses {
             String type = outage.answering ? ResponseCoverage.SILENT : ResponseCoverage.DEAD;
             shown.add(loss == null ? ResponseCoverage.server(type, node, severity) : losses.shownAs(loss, severity));
         }
-        // a response to a warning is not given for what its messages named while it was still critical
-        named.stream()
-                .filter(one -> !NodeLosses.isLoss(one.type()) && one.severity().compareTo(severity) <= 0)
-                .forEach(shown::add);
+        named.stream().filter(one -> !NodeLosses.isLoss(one.type())).forEach(shown::add);
         return shown;
     }
 

@@ -9,6 +9,7 @@ import io.tocsin.Slow;
 import io.tocsin.model.Alert;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Outage;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.MonitorFixture;
@@ -656,5 +657,32 @@ class OutageResponsesTest {
         site.kill(servers(7, 7));
         site.run(90);
         assertThat(site.messages("pagerduty")).containsExactly("fired node_failure s007");
+    }
+
+    @Test
+    void flappingRackThatIsSilencedAsAWarningPagesWhenItsServersAreCriticalAgain() throws Exception {
+        site = new Site(SharedRulesFixture.shipped(), NO_ROWS);
+        site.topology = new Topology("default", servers(1, 20), 11);
+        site.add(1, 20, REPORTING, number -> number <= 3 ? "rack=r1" : "rack=r2");
+        site.run(150);
+        for (int seconds : List.of(80, 80, 420)) {
+            site.kill(servers(1, 3));
+            site.run(seconds);
+            comeBack(servers(1, 3), 45);
+        }
+        site.kill(servers(1, 3));
+        site.run(100);
+        assertThat(site.messages("pagerduty")).containsExactly("raised nodes_silent");
+        Alert rack = site.problems().stream()
+                .filter(one -> one.node() == null)
+                .findFirst()
+                .orElseThrow();
+        assertThat(rack.severity()).isEqualTo(Severity.WARNING);
+        silence(rack);
+        forgetMessages(false);
+        site.run(330);
+        assertThat(site.deliveries("pagerduty"))
+                .extracting(one -> one.notification().alert().node())
+                .containsExactlyInAnyOrderElementsOf(servers(1, 3));
     }
 }
