@@ -32,6 +32,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -90,6 +91,15 @@ final class NodeLosses {
                 .map(open)
                 .filter(life -> life != null && matters(life.alert()))
                 .filter(life -> life.tracking().clearSince() == null);
+    }
+
+    /** When an alert first said that a node is lost, which may be long before its death; empty if none has fired. */
+    Optional<Instant> firstFiredAt(String node) {
+        return alertsOf(node)
+                .map(Life::alert)
+                .filter(alert -> isLoss(alert.alertType()) && alert.firedAt() != null)
+                .map(Alert::firedAt)
+                .min(Instant::compareTo);
     }
 
     /** Null if the node is neither lost nor suspected. */

@@ -164,12 +164,12 @@ public final class Outages implements AlertFollower {
         down.stream()
                 .map(node -> losses.of(node, now))
                 .filter(Objects::nonNull)
-                // when it joined is not stored, but it has by the time that its alert fires
+                // when it joined is not stored, but it has by the time that its first alert fires
                 .forEach(loss -> add(
                         outage,
                         loss.node(),
                         loss.lastHeard(),
-                        Objects.requireNonNullElse(loss.life().alert().firedAt(), now)));
+                        losses.firstFiredAt(loss.node()).orElse(now)));
         outage.hasGrown = false;
         review(outage, now);
         outage.reviewBy(now);
