@@ -108,7 +108,7 @@ public final class GroupResponses {
     }
 
     /** An older acknowledgement leaves alone what has paged on since, such as an alert that somebody has handed back. */
-    private boolean spreadsTo(Life answered, Life life) {
+    boolean spreadsTo(Life answered, Life life) {
         return (agenda.isJustAnswered(answered) || agenda.isFresh(life)) && covers(answered, life);
     }
 

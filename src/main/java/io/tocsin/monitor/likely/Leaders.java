@@ -184,7 +184,7 @@ public final class Leaders {
                         ? !isSecondFault(life, path)
                         : routes.includes(path.get(0), life) && routes.includes(leader, life))
                 && (path.stream().noneMatch(Leaders::isAnswered)
-                        || pauses(leader, life) && path.stream().anyMatch(one -> responses.covers(one, life)));
+                        || pauses(leader, life) && path.stream().anyMatch(one -> responses.spreadsTo(one, life)));
     }
 
     /** A site follows a dead standby, and then nginx stops. That nginx explains the site does not make it a part of the standby's fault. */
