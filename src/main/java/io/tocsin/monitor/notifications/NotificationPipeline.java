@@ -1,6 +1,7 @@
 package io.tocsin.monitor.notifications;
 
 import io.tocsin.evaluate.SessionView;
+import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.AlertPhase;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.GroupLink;
@@ -209,6 +210,14 @@ final class NotificationPipeline {
                 life.alert(), session.concluded().grouped(life.alert().id()), now);
         if (!life.tracking().affected().isEmpty()) {
             routes.addAll(affected.grouped(life, now));
+        }
+        // the shortest wait of a receiver applies, and a row without groups has the shortest of all
+        for (RowTarget row : session.concluded().targets(life.alert().id())) {
+            if (!routes.isEmpty() && row.groupWait().isZero()) {
+                Set<String> ungrouped =
+                        recipients.of(life.alert(), row.receivers(), now).keySet();
+                routes.removeIf(route -> ungrouped.contains(route.receiver()));
+            }
         }
         return routes;
     }
