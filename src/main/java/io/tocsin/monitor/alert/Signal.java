@@ -114,6 +114,11 @@ public sealed interface Signal {
         /** A program repeats a request whose response it has missed within this time. */
         private static final Duration RETRIED_WITHIN = Duration.ofMinutes(1);
 
+        /** Whether an acknowledgement would end later than it does now. */
+        public boolean prolongs(Ack ack, Instant now) {
+            return ack.expiresAt() != null && (lasts == null || now.plus(lasts).isAfter(ack.expiresAt()));
+        }
+
         /** The acknowledgement after the change; the same one if this only repeats the request that gave it. */
         public Ack applyTo(Ack ack, Instant now) {
             String note = message.isEmpty() ? ack.message() : message;

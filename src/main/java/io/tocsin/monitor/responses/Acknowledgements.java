@@ -188,7 +188,14 @@ public final class Acknowledgements {
 
     /** Changes the duration of the alert's acknowledgement, and of those of the person's teams. Without any, nothing happens. */
     void change(Life life, Signal.ChangeAck signal, AnswerSource source, Instant now) {
-        change(life, standing(life.alert(), teamsOf(life, signal.by(), source, null)), signal, now);
+        List<AffectedTeam> teams = teamsOf(life, signal.by(), source, null);
+        Set<Ack> acks = standing(life.alert(), teams);
+        Ack whole = life.alert().ack();
+        // more time for one's own team must not keep the others from being paged
+        if (whole != null && acks.size() > 1 && !whole.by().equals(signal.by()) && signal.prolongs(whole, now)) {
+            acks.remove(whole);
+        }
+        change(life, acks, signal, now);
     }
 
     private void change(Life life, Set<Ack> acks, Signal.ChangeAck signal, Instant now) {
