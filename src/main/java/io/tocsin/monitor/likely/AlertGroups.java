@@ -163,6 +163,11 @@ public final class AlertGroups {
                 || trigger != Cause.RULES && leaders.goesOnLeading(present, life, now)) {
             // in the last case only their link has ended, as when a disk has room again before its alert resolves
             waitOrRelease(life, trigger, now);
+        } else if (life.tracking().group().paused()
+                && responses.covers(present, life)
+                && !responses.spreadsTo(present, life)) {
+            // the end of its own acknowledgement pages, whereas a release would put it under that of its leader
+            store(alone(life, true));
         } else if (!life.tracking().isNormal()) {
             String why = present.alert().acknowledged()
                     ? " was acknowledged without this alert"
