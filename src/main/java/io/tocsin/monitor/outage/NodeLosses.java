@@ -93,11 +93,11 @@ final class NodeLosses {
                 .filter(life -> life.tracking().clearSince() == null);
     }
 
-    /** When an alert first said that a node is lost, which may be long before its death; empty if none has fired. */
+    /** When an alert that is not silenced first said that a node is lost, which may be long before its death; empty if none has fired. */
     Optional<Instant> firstFiredAt(String node) {
         return alertsOf(node)
                 .map(Life::alert)
-                .filter(alert -> isLoss(alert.alertType()) && alert.firedAt() != null)
+                .filter(alert -> isLoss(alert.alertType()) && alert.firedAt() != null && !isSilenced(alert))
                 .map(Alert::firedAt)
                 .min(Instant::compareTo);
     }
