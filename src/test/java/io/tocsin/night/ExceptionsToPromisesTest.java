@@ -275,6 +275,11 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void prolongedDelayExcusesNothingAfterItsEnd() {
+        assertFinds(KeptNights.read("edit-prolongs-a-running-delay"), UNTOLD, later(120, Message::calls));
+    }
+
+    @Test
     void delayOfARowExcusesNoOtherRow() {
         rows.add(new Row(
                 Match.of("team", "shop"),

@@ -76,9 +76,11 @@ final class ThreePromises implements Invariant {
                             String kind = brokenPromise(name, alert, at);
                             if (kind != null) {
                                 String text = problem.name() + ", and " + name + " does not know";
-                                Span allowed = new Span(at, at + PATIENCE + longestWait(route, alert, at));
-                                still.put(
-                                        name, waiting.getOrDefault(name, Violation.missing(kind, text, name, allowed)));
+                                Violation before = waiting.get(name);
+                                int from = before == null ? at : before.during().from();
+                                Span allowed = new Span(from, from + PATIENCE + longestWait(route, alert, at));
+                                boolean stands = before != null && !isDelayProlonged(name, alert, from, at);
+                                still.put(name, stands ? before : Violation.missing(kind, text, name, allowed));
                             }
                         }
                     }
@@ -86,6 +88,20 @@ final class ThreePromises implements Invariant {
                 waiting = still;
             }
             return Optional.empty();
+        }
+
+        /** Whether a name has got a longer delay while its former one was still running. */
+        private boolean isDelayProlonged(String name, History alert, int from, int at) {
+            int former = shortestDelay(name, alert, from);
+            return at < from + former && shortestDelay(name, alert, at) > former;
+        }
+
+        private int shortestDelay(String name, History alert, int at) {
+            return manual.standing(alert, Math.max(at, alert.firedAt)).routes().stream()
+                    .filter(route -> route.receivers().contains(name))
+                    .mapToInt(Route::delay)
+                    .min()
+                    .orElse(0);
         }
 
         /** The delay of its own row, and the group of that row or of a cause. */
