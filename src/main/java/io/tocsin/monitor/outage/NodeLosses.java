@@ -93,11 +93,13 @@ final class NodeLosses {
                 .filter(life -> life.tracking().clearSince() == null);
     }
 
-    /** When an alert that is not silenced first said that a node is lost, which may be long before its death; empty if none has fired. */
+    /** When an alert first said, outside a silence, that a node is lost, which may be long before its death; empty if none has fired. */
     Optional<Instant> firstFiredAt(String node) {
         return alertsOf(node)
                 .map(Life::alert)
-                .filter(alert -> isLoss(alert.alertType()) && alert.firedAt() != null && !isSilenced(alert))
+                .filter(alert -> isLoss(alert.alertType()) && alert.firedAt() != null)
+                .filter(alert ->
+                        !isSilenced(alert) || alert.suppression().since().isAfter(alert.firedAt()))
                 .map(Alert::firedAt)
                 .min(Instant::compareTo);
     }

@@ -170,6 +170,12 @@ public final class Outages implements AlertFollower {
                         loss.node(),
                         loss.lastHeard(),
                         losses.firstFiredAt(loss.node()).orElse(now)));
+        // those that have outgrown a response are still on its record
+        outage.responses.stream()
+                .filter(response -> response.wave() != null && response.wave().equals(outage.wave()))
+                .flatMap(response -> response.nodes().stream())
+                .filter(node -> !outage.servers.contains(node) && losses.of(node, now) != null)
+                .forEach(outage.stillDown::add);
         outage.hasGrown = false;
         review(outage, now);
         outage.reviewBy(now);
