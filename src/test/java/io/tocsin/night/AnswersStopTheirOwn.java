@@ -194,10 +194,10 @@ final class AnswersStopTheirOwn implements Invariant {
     }
 
     /**
-     * A step whose people cannot be reached is taken at once on the way to a later one or to the default escalation, and is one message with
+     * A step whose people cannot be reached is taken at once on the way to a later one or to the default rules, and is one message with
      * the first page.
      */
-    private static boolean isTakenWithALaterStep(Manual manual, Message call, Route route, Row.Step step) {
+    static boolean isTakenWithALaterStep(Manual manual, Message call, Route route, Row.Step step) {
         Span then = new Span(call.decidedAt(), call.decidedAt());
         List<String> people = step.to().stream()
                 .flatMap(name -> manual.members(name).stream())
@@ -210,7 +210,7 @@ final class AnswersStopTheirOwn implements Invariant {
                 .allMatch(person -> manual.isUnreachable(person, then));
         return people.contains(Installation.person(call.receiver()))
                 && people.stream().allMatch(person -> manual.isUnreachable(person, then))
-                && Stream.concat(laterNames, Stream.ofNullable(reachesNobody ? "oncall" : null))
+                && Stream.concat(laterNames, reachesNobody ? Stream.of("oncall", "pagerduty") : Stream.empty())
                         .filter(name -> !step.to().contains(name))
                         .anyMatch(name -> manual.deliveries.attempts().stream()
                                 .anyMatch(one -> one.alert() == call.alert()

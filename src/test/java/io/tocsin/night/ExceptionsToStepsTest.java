@@ -276,6 +276,19 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void stepsCountFromTheFirstReleaseAtTheLatest() {
+        assertFinds(
+                KeptNights.read("first-release-follows-a-wait"),
+                "a returning problem misses a step",
+                without(to("shop-a-phone")));
+    }
+
+    @Test
+    void stepToUnreachablePeopleCountsOnlyIfTheDefaultRoutingPages() {
+        assertFinds(KeptNights.read("unreachable-rota-beside-a-chat"), "a step is missed", without(to("pagerduty")));
+    }
+
+    @Test
     void onlyAStaleAlertKeepsItsTeam() {
         row("db", "db-chat");
         fails(600, END, "n1", Layer.CACHE);

@@ -206,8 +206,16 @@ final class ReturningProblemsEscalate implements Invariant {
             return calls.stream()
                     .anyMatch(one -> episode.contains(one.alert())
                             && NobodyElseIsNotified.isRelease(one)
+                            && !hasOnlyWaited(one.alert(), one.decidedAt())
                             && cause.firedAt < one.at()
                             && one.at() <= at);
+        }
+
+        /** The end of the wait for a pending cause is the first page of an alert, and not its first release. */
+        private static boolean hasOnlyWaited(History alert, int at) {
+            return alert.revisions.stream()
+                    .filter(one -> one.at() < at && one.alert().suppression() != null)
+                    .allMatch(one -> one.alert().suppression().kind() == Suppression.Kind.POSSIBLE_CONSEQUENCE);
         }
 
         /** Whether the problem is there, and each cause either calls for it or has been normal for long enough. */
@@ -274,6 +282,7 @@ final class ReturningProblemsEscalate implements Invariant {
                 if (call.at() <= at
                         && manual.wentTo(call, name)
                         && (manual.mayBeStep(call, episode.get(0), step)
+                                || AnswersStopTheirOwn.isTakenWithALaterStep(manual, call, route, step)
                                 || causes.contains(call.alert())
                                         && AnswersStopTheirOwn.isOnTheClockOfItsTeam(manual, call, step))) {
                     last = call;
