@@ -35,6 +35,18 @@ class RowDelaysTest extends SchedulesFixture {
     }
 
     @Test
+    void ungroupedRowLeavesTheGroupsOfAnotherRowAloneDuringItsDelay() {
+        start(
+                "labels,receivers,delay,group_by,escalate,continue\nteam=db,chat,,,never,yes\nteam=db,chat,10m,none,never,\n",
+                "chat");
+        put(0, "app", "n1", "db", CRITICAL);
+        put(0, "app", "n2", "db", CRITICAL);
+        assertThat(to("chat"))
+                .extracting(one -> one.nextAttemptAt().isAfter(one.createdAt()))
+                .containsExactly(false, true);
+    }
+
+    @Test
     void alertThatEndsDuringTheDelayIsNotAnnouncedAndItsHistorySaysWhy() {
         start(PAGER, "pager");
         put(0, "app", "n1", "db", CRITICAL);

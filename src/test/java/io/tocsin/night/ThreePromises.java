@@ -93,7 +93,8 @@ final class ThreePromises implements Invariant {
         /** Whether a name has got a longer delay while its former one was still running. */
         private boolean isDelayProlonged(String name, History alert, int from, int at) {
             int former = shortestDelay(name, alert, from);
-            return at < from + former && shortestDelay(name, alert, at) > former;
+            return at < Math.min(from, Math.max(alert.firedAt, alert.severitySince(at))) + former
+                    && shortestDelay(name, alert, at) > former;
         }
 
         private int shortestDelay(String name, History alert, int at) {

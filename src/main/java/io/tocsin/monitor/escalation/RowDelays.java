@@ -56,8 +56,11 @@ public final class RowDelays {
         return names;
     }
 
-    /** A row that the schedule does not have yet is judged by the age of the alert, as after its receiver was renamed. */
-    private boolean waits(RowTarget row, Life life) {
+    /**
+     * Whether the delay of a row still holds an alert back. A row that the schedule does not have yet is judged by the age of the alert, as
+     * after its receiver was renamed.
+     */
+    public boolean waits(RowTarget row, Life life) {
         if (row.delay().isZero()) {
             return false;
         }

@@ -213,7 +213,7 @@ final class NotificationPipeline {
         }
         // the shortest wait of a receiver applies, and a row without groups has the shortest of all
         for (RowTarget row : session.concluded().targets(life.alert().id())) {
-            if (!routes.isEmpty() && row.groupWait().isZero()) {
+            if (!routes.isEmpty() && row.groupWait().isZero() && !delays.waits(row, life)) {
                 Set<String> ungrouped =
                         recipients.of(life.alert(), row.receivers(), now).keySet();
                 routes.removeIf(route -> ungrouped.contains(route.receiver()));
