@@ -97,6 +97,8 @@ final class OutageReview {
         outage.cause = explained.keySet().stream()
                 .filter(id -> TrackedOutage.isExplained(explained.get(id).size(), outage.servers.size()))
                 .filter(id -> !isBelow(open.apply(id).alert(), outage))
+                // a new cause would begin that escalation again
+                .filter(id -> !outage.escalates || id.equals(outage.cause))
                 .max(Comparator.comparing(id -> explained.get(id).size()))
                 .orElse(null);
     }

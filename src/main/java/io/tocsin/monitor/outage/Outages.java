@@ -7,6 +7,7 @@ import io.tocsin.evaluate.OutageFacts;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
@@ -631,6 +632,12 @@ public final class Outages implements AlertFollower {
             return;
         }
         String formerCause = outage.cause;
+        Life life = alertOf(outage);
+        outage.escalates = life != null
+                && life.phase() == AlertPhase.ACTIVE
+                && life.alert().level() > 0
+                && !life.alert().acknowledged()
+                && !life.alert().escalationPaused();
         outage.causesOfOthers = admission.causesOfOthers(outage, single.keySet(), current.values(), now);
         facts.putOutage(outage.name, review.run(outage, down, now));
         if (outage.cause != null && !outage.cause.equals(formerCause)) {
@@ -640,7 +647,7 @@ public final class Outages implements AlertFollower {
         Set<String> routers = Stream.concat(Stream.ofNullable(outage.cause), outage.causesOfOthers.stream())
                 .map(open)
                 .filter(Objects::nonNull)
-                .map(life -> life.alert().node())
+                .map(cause -> cause.alert().node())
                 .collect(Collectors.toSet());
         outage.down.forEach(node -> facts.putNode(node, routers.contains(node) ? null : outage.name));
         outage.reviewBy(outage.returnExpectedUntil);

@@ -99,6 +99,9 @@ final class TrackedOutage {
     /** The ids of the alerts that must not be its consequences, as they stand for servers that it has left out. */
     Set<String> causesOfOthers = Set.of();
 
+    /** Whether its alert has escalated, and its own route has not responded. */
+    boolean escalates;
+
     /** Its last alert, once that has resolved; null before. */
     Life resolved;
 
