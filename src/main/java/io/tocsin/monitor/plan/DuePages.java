@@ -5,8 +5,10 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.LastWord;
 import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -113,6 +115,9 @@ public final class DuePages {
         }
         String person = life.tracking().paging().people().get(name);
         Audience methods = route.named(person == null ? name : person);
+        if (person != null && wasHandedOverBeforeTheRise(name, methods)) {
+            return false;
+        }
         Predicate<String> rings =
                 one -> notices.lastWord(one) != null && notices.lastWord(one).rings(route.severity());
         // a team with lesser consequences gets a critical cause without the contact methods that say "if critical"
@@ -122,6 +127,19 @@ public final class DuePages {
         return methods.receivers().stream().filter(isNeeded).allMatch(rings)
                 && (person != null
                         || notices.audiences.receiversSoFar(methods).stream().anyMatch(rings));
+    }
+
+    /** Whoever was on call for the warning may have heard of its rise for another reason, but no longer for that rota. */
+    private boolean wasHandedOverBeforeTheRise(String rota, Audience former) {
+        if (!life.severeSince().isAfter(life.alert().firedAt())) {
+            return false;
+        }
+        Set<String> present =
+                notices.recipients.of(life.alert(), List.of(rota), notices.now).keySet();
+        return Collections.disjoint(present, former.receivers())
+                && present.equals(notices.recipients
+                        .of(life.alert(), List.of(rota), life.severeSince())
+                        .keySet());
     }
 
     private boolean staysTaken(String receiver, Audience route, boolean isNewTeam) {
