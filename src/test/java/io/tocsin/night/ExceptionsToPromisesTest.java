@@ -275,6 +275,11 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void acknowledgedStandInExcusesOnlyTheNamesThatAnEditBrings() {
+        assertFinds(KeptNights.read("edit-follows-an-acknowledged-stand-in"), UNTOLD, without(to("shop-chat")));
+    }
+
+    @Test
     void prolongedDelayExcusesNothingAfterItsEnd() {
         assertFinds(KeptNights.read("edit-prolongs-a-running-delay"), UNTOLD, later(120, Message::calls));
     }

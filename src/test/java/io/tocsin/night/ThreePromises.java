@@ -127,7 +127,8 @@ final class ThreePromises implements Invariant {
             }
             // an incident does not stay open for a listed alert that somebody has acknowledged, itself or by a cause,
             // and hours or an edit do not bring such an alert to a further name
-            boolean isTaken = (Installation.isPager(name) || isNewSinceItsAcknowledgement(name, alert, at))
+            boolean isTaken = (Installation.isPager(name)
+                            || alerts.stream().anyMatch(one -> isNewSinceItsAcknowledgement(name, one, at)))
                     && (alerts.stream().anyMatch(one -> one.at(at).acknowledged())
                             || manual.causes(alert, at).stream()
                                     .anyMatch(one -> one.at(at).acknowledged())
