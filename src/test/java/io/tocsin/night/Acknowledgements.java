@@ -277,9 +277,22 @@ final class Acknowledgements {
             return answered.at(given).namedNodes().stream().allMatch(node -> isOfItsTeam(ack.sight(), node, given));
         }
         return manual.mayBeOnRoute(ack.receiver(), answered, given)
+                || wasCalledByItsDefaultEscalation(ack, answered)
                 || manual.withConsequences(answered, given).stream()
                         .filter(other -> other.isCritical(given) && wasNamed(other, answered, given))
                         .noneMatch(other -> manual.isOn(teamRoutes(answered, other, given), ack.receiver()));
+    }
+
+    /** Such a person stays on the own route of an alert when that gets a row. */
+    private boolean wasCalledByItsDefaultEscalation(Acknowledgement ack, History alert) {
+        return manual.transcript.messages.stream()
+                .filter(one -> one.alert() == alert && one.change() == ChangeKind.ESCALATED)
+                .filter(one -> one.receiver().equals(ack.receiver())
+                        && one.at() <= ack.span().from())
+                .anyMatch(one -> manual.standing(alert, one.decidedAt()).routes().stream()
+                        .anyMatch(route -> route.shippedSteps()
+                                && !route.receivers().contains(one.receiver())
+                                && manual.isOn(Set.of(route), one.receiver())));
     }
 
     /** The second of the shipped levels does not count before a team can have reached the first. */

@@ -208,9 +208,14 @@ final class AnswersStopTheirOwn implements Invariant {
         boolean reachesNobody = route.names().stream()
                 .flatMap(name -> manual.members(name).stream())
                 .allMatch(person -> manual.isUnreachable(person, then));
+        // beside a channel, the default routing applies without its escalation
+        boolean hasChannel = manual.standing(call.alert(), call.decidedAt()).routes().stream()
+                .flatMap(one -> one.receivers().stream())
+                .anyMatch(name -> name.endsWith("-chat") || name.equals("noc"));
+        Stream<String> defaults = hasChannel ? Stream.of("oncall", "pagerduty") : Stream.of("oncall");
         return people.contains(Installation.person(call.receiver()))
                 && people.stream().allMatch(person -> manual.isUnreachable(person, then))
-                && Stream.concat(laterNames, reachesNobody ? Stream.of("oncall", "pagerduty") : Stream.empty())
+                && Stream.concat(laterNames, reachesNobody ? defaults : Stream.empty())
                         .filter(name -> !step.to().contains(name))
                         .anyMatch(name -> manual.deliveries.attempts().stream()
                                 .anyMatch(one -> one.alert() == call.alert()

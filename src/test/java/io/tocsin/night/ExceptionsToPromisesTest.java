@@ -280,6 +280,16 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void responseOfTheFormerEscalationExcusesNoEarlierPage() {
+        assertFinds(KeptNights.read("manager-responds-after-a-new-label"), UNTOLD, without(to("web-b-phone")));
+    }
+
+    @Test
+    void notBackYetStandsForAnAlertOnlyDuringTheWaitAfterTheRepair() {
+        assertFinds(KeptNights.read("only-an-end-names-the-proxy"), UNTOLD, without(about("haproxy_backend_down")));
+    }
+
+    @Test
     void prolongedDelayExcusesNothingAfterItsEnd() {
         assertFinds(KeptNights.read("edit-prolongs-a-running-delay"), UNTOLD, later(120, Message::calls));
     }

@@ -196,6 +196,7 @@ final class ThreePromises implements Invariant {
                                 loud.calls() && manual.mayShareAFault(loud.alert(), alert) && rings(loud, alert, at));
             }
             boolean includes = shown.names(message, alert)
+                    || message.calls() && ends(message, at).anyMatch(end -> end.saysStillFails(alert))
                     || shown.isInWave(message, alert)
                     || shown.isInReturn(message, alert, at)
                     || pager && manual.mayCause(about, alert)
