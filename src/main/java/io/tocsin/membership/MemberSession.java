@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -223,6 +224,10 @@ final class MemberSession {
 
     Map<String, MemberSetup> setups() {
         return announcer.view().setups();
+    }
+
+    CompletableFuture<Void> whenRulesMayRun(String ruleHash) {
+        return ownership.whenRulesMayRun(ruleHash);
     }
 
     boolean heedsSetup() {

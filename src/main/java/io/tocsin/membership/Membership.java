@@ -47,6 +47,7 @@ public final class Membership {
 
     private static final Logger log = LoggerFactory.getLogger(Membership.class);
     private static final long STOP_SECONDS = 5;
+    private static final long HAND_OVER_SECONDS = 10;
     private static final int BUS_CONNECT_MS = 2000;
     private static final long BUS_PING_MS = 2000;
 
@@ -274,6 +275,24 @@ public final class Membership {
     /** Whether {@link #ownership} follows from the setup that this member has announced last. That takes about three seconds. */
     public boolean heedsSetup() {
         return session == null || session.heedsSetup();
+    }
+
+    /**
+     * Completes once rules that this member has announced are the most common ones, or it has given its clusters to the members that have
+     * those. That takes about two seconds, and ten at most. Never fails.
+     */
+    public Future<Void> whenRulesMayRun(String ruleHash) {
+        if (session == null) {
+            return Future.succeededFuture();
+        }
+        CompletableFuture<Void> allowed =
+                session.whenRulesMayRun(ruleHash).orTimeout(HAND_OVER_SECONDS, TimeUnit.SECONDS);
+        return Future.fromCompletionStage(allowed, vertx.getOrCreateContext())
+                .onFailure(late -> log.warn(
+                        LogFamily.FAILURE,
+                        "⚠️ this member could not hand its clusters over within {} s, and runs its new rules on them",
+                        HAND_OVER_SECONDS))
+                .otherwiseEmpty();
     }
 
     /** {@code host:port} of the ready members that announce no setup, as those of 0.3.0 and before do not. */

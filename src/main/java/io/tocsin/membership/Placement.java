@@ -165,6 +165,11 @@ final class Placement {
         return senders.containsKey(place);
     }
 
+    /** Whether a member is one of those among which the clusters are divided. */
+    boolean isOwner(String place) {
+        return owners.containsKey(place);
+    }
+
     /** The number of members. */
     int size() {
         return senders.size();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -38,6 +39,10 @@ final class SettledOwnership implements Ownership {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private Placement pending;
     private long differsSince;
+
+    /** The hash of the most common rules in the latest view. It also changes while the placement stays. */
+    private String leadingRules;
+
     private volatile Placement current = Placement.of(List.of());
     private volatile MemberSetup heeded;
     private volatile boolean minority;
@@ -89,6 +94,7 @@ final class SettledOwnership implements Ownership {
         steppedDown = stepDown.update(minority, places.size(), nanos.getAsLong());
         Placement seen = Placement.of(
                 view.members().stream().map(MemberView::candidate).toList(), view.outvoted(), view.setups());
+        leadingRules = seen.ruleHash();
         if (seen.equals(current)) {
             pending = null;
             heeded = view.setups().get(self);
@@ -119,6 +125,21 @@ final class SettledOwnership implements Ownership {
     /** Whether the ownership in force follows from this setup of this member. Any thread. */
     boolean heeds(MemberSetup own) {
         return Objects.equals(own, heeded);
+    }
+
+    /** Completes once the rules with a hash lead, or this member owns no cluster. Completing it yourself ends the wait. Any thread. */
+    CompletableFuture<Void> whenRulesMayRun(String ruleHash) {
+        CompletableFuture<Void> allowed = new CompletableFuture<>();
+        scheduler.schedule(Duration.ZERO, () -> allowRules(ruleHash, allowed));
+        return allowed;
+    }
+
+    private void allowRules(String ruleHash, CompletableFuture<Void> allowed) {
+        if (ruleHash.equals(leadingRules) || !current.isOwner(self)) {
+            allowed.complete(null);
+        } else if (!allowed.isDone()) {
+            scheduler.schedule(SETTLE, () -> allowRules(ruleHash, allowed));
+        }
     }
 
     /** See {@link WorkSharing#linksToReport}. */

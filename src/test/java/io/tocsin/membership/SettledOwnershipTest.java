@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -219,6 +220,45 @@ class SettledOwnershipTest {
                 List.of(ready(ME), ready(OTHER), ready(THIRD)), List.of(), List.of(), Set.of(), Set.of(), setups));
         pass(Duration.ofSeconds(2));
         assertThat(clusters).map(ownership::ownerOf).containsOnly(ME, OTHER, THIRD);
+    }
+
+    @Test
+    void outvotedRulesRunOnlyOnceTheClustersHaveMoved() {
+        see(ready(ME), ready(OTHER), ready(THIRD));
+        pass(Duration.ofSeconds(1));
+        CompletableFuture<Void> allowed = ownership.whenRulesMayRun("new");
+        see(with(ME, "new", MemberState.READY), ready(OTHER), ready(THIRD));
+        pass(Duration.ofMillis(1900));
+        assertThat(allowed).isNotDone();
+        pass(Duration.ofMillis(200));
+        assertThat(allowed).isCompleted();
+        assertThat(Stream.of("a", "b", "c", "d", "e", "f", "g", "h")).noneMatch(ownership::owns);
+    }
+
+    @Test
+    void rulesRunAsSoonAsMostMembersHaveThem() {
+        see(ready(ME), ready(OTHER), ready(THIRD));
+        pass(Duration.ofSeconds(1));
+        CompletableFuture<Void> allowed = ownership.whenRulesMayRun("new");
+        pass(Duration.ofMillis(500));
+        assertThat(allowed).isNotDone();
+        see(with(ME, "new", MemberState.READY), with(OTHER, "new", MemberState.READY), ready(THIRD));
+        pass(Duration.ofMillis(100));
+        assertThat(allowed).isCompleted();
+    }
+
+    @Test
+    void rulesThatAllGetAtOnceRunAndTheirRollbackWaits() {
+        see(ready(ME), ready(OTHER), ready(THIRD));
+        pass(Duration.ofSeconds(1));
+        see(Stream.of(ME, OTHER, THIRD)
+                .map(place -> with(place, "new", MemberState.READY))
+                .toArray(MemberView[]::new));
+        CompletableFuture<Void> commit = ownership.whenRulesMayRun("new");
+        CompletableFuture<Void> rollback = ownership.whenRulesMayRun("h");
+        pass(Duration.ofMillis(100));
+        assertThat(commit).isCompleted();
+        assertThat(rollback).isNotDone();
     }
 
     @Test

@@ -45,8 +45,13 @@ final class ActiveRuleSet implements AutoCloseable {
 
     /** Tells the listener of the rule set in force, unless it knows it. */
     synchronized void announce() {
-        if (!current.hash().equals(announced)) {
-            announced = current.hash();
+        announce(current);
+    }
+
+    /** The same for a rule set that is about to replace it. */
+    synchronized void announce(RuleSet rules) {
+        if (!rules.hash().equals(announced)) {
+            announced = rules.hash();
             listener.accept(announced);
         }
     }

@@ -68,6 +68,7 @@ public final class RuleReload implements AutoCloseable {
     private ActiveRuleSet activeRules;
     private List<RuleProblem> refused = List.of();
     private boolean shipped;
+    private Membership membership;
     private volatile Supplier<Set<String>> missingReceivers = Set::of;
 
     /** Null unless the rules are shared, as is the next. */
@@ -240,8 +241,9 @@ public final class RuleReload implements AutoCloseable {
         return new RuleTree(texts);
     }
 
-    /** Tells it of the members that share the rules. */
+    /** Tells it of the other members. */
     public void joined(Membership membership) {
+        this.membership = membership;
         if (members != null) {
             members.joined(membership);
         }
@@ -309,6 +311,9 @@ public final class RuleReload implements AutoCloseable {
         Gauge.builder("tocsin_rules_trial_threads_lost", threads, CaseThreads::stuck)
                 .description("Threads of rule trials that do not return")
                 .register(registry);
+        Lanes inTurn = new Lanes(
+                lanes.objection(),
+                next -> awaitTurn(next).compose(allowed -> lanes.change().apply(next)));
         ReloadVerticle verticle = new ReloadVerticle(
                         new ReloadSettings(
                                 settings.rules().path(),
@@ -319,10 +324,22 @@ public final class RuleReload implements AutoCloseable {
                         settings,
                         target,
                         new ReloadVerticle.Services(
-                                folder, this::runScenarios, store, clock, registry, port, commands, lanes))
+                                folder, this::runScenarios, store, clock, registry, port, commands, inTurn))
                 .withErrorsAtStart(refused);
         missingReceivers = verticle::missingDefaultReceivers;
         return sharing == null ? verticle : verticle.sharing(sharing, members.ownership());
+    }
+
+    /**
+     * Without sharing, the first member to get a commit is outvoted, and must give up its clusters before it runs the new rules. Otherwise it
+     * would end the alerts of a deleted rule, and the next owner, which still has that rule, would page for them again.
+     */
+    private Future<Void> awaitTurn(RuleSet next) {
+        if (sharing != null || membership == null || !membership.ownership().hasOthers()) {
+            return Future.succeededFuture();
+        }
+        activeRules.announce(next);
+        return membership.whenRulesMayRun(next.hash());
     }
 
     /** Calls back with the hash of each later rule set when it comes into force. */

@@ -137,6 +137,21 @@ class RuleDeploysIT {
     }
 
     @Test
+    void withoutSharingACommitThatOnlyTheOwnerHasEndsNoAlert() throws Exception {
+        create(3, false);
+        startAll();
+        int first = await().until(this::owner, member -> member >= 0);
+        deploy(first, 900);
+        await().until(this::owner, member -> member >= 0 && member != first);
+        assertOnlyANewFailurePages();
+
+        deploy((first + 1) % members.size(), 900);
+        await().untilAsserted(() -> assertThat(incidents(false))
+                .hasSize(failing)
+                .allMatch(one -> one.state() == State.RESOLVED && one.opened() == 1));
+    }
+
+    @Test
     void memberWithTheNameOfAnotherChangesNoRule() throws Exception {
         create(2, true);
         int port = members.get(0).busPort();
@@ -245,6 +260,18 @@ class RuleDeploysIT {
                         .getJsonObject("files")
                         .getString(TABLE))
                 .allMatch(table -> table != null && table.contains("," + limit + ",")));
+    }
+
+    /** The number of the member that evaluates the shops; -1 while none does. */
+    private int owner() {
+        List<String> places =
+                members.stream().map(one -> "127.0.0.1:" + one.busPort()).toList();
+        return members.get(0).http().get("/api/v1/clusters").array().stream()
+                .map(JsonObject.class::cast)
+                .filter(one -> one.getString("cluster").equals("default"))
+                .mapToInt(one -> places.indexOf(one.getString("owner")))
+                .findFirst()
+                .orElse(-1);
     }
 
     private List<JsonObject> problems() {
