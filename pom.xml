@@ -1022,7 +1022,8 @@
           <jvm>${it.java}/bin/java</jvm>
           <!-- several at a time, as half of the time they wait; in processes of their own, as some change the network -->
           <forkCount>4</forkCount>
-          <!-- the package downtime changes the network, so it follows web and fleet, whose browsers would drop their requests -->
+          <!-- the package downtime changes the network, upon which browsers drop their requests; it starts after web and fleet,
+               but only its own part of .ci/release ensures that they have ended -->
           <runOrder>reversealphabetical</runOrder>
           <environmentVariables>
             <PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>1</PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>

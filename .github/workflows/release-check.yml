@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [nights, histories, stops, drills, generated, failover, stories, upgrade, packages]
+        part: [nights, histories, stops, drills, generated, failover, stories, outages, upgrade, packages]
     runs-on: ubuntu-24.04
     # The tests fetch programs such as Prometheus from Debian's packages.
     container:
