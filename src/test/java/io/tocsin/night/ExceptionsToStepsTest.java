@@ -249,6 +249,15 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void passIsRefusedOnlyForAColleagueWhoCannotBeReached() {
+        assertFinds(
+                KeptNights.read("flapping-outage-is-passed-to-a-dead-phone"),
+                "a flapping alert cannot be passed on",
+                played -> played.refusedPasses.replaceAll(
+                        pass -> new Transcript.PassedOn(pass.at(), pass.alert(), pass.by(), "db-a")));
+    }
+
+    @Test
     void teamIsNotifiedAgainOnlyForItsFirstCriticalConsequence() {
         row("shop", "shop-chat");
         die(600, END, "n1");

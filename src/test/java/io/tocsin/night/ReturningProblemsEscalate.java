@@ -35,13 +35,14 @@ final class ReturningProblemsEscalate implements Invariant {
                 .or(() -> refusedPass(manual));
     }
 
-    /** A flapping alert can be passed on like any other. */
+    /** A flapping alert can be passed on like any other, which is to anybody who can be reached. */
     private static Optional<Violation> refusedPass(Manual manual) {
         return manual.transcript.refusedPasses.stream()
                 .filter(pass -> pass.alert().flaps(pass.at())
                         && pass.alert().isCritical(pass.at())
                         && manual.readings.isBad(pass.alert(), pass.at())
                         && !pass.by().equals(pass.to())
+                        && !manual.isUnreachable(pass.to(), new Span(pass.at(), pass.at()))
                         && manual.transcript.passedOn.stream()
                                 .noneMatch(other -> Math.abs(other.at() - pass.at()) <= 15))
                 .map(pass -> Violation.missing(
