@@ -171,15 +171,29 @@ public final class Audiences {
                                 || recipients.misses(present, life.alert().severity()));
     }
 
+    /**
+     * Whether an audience leads to a receiver, or counts as told through it. A hand-over pages nobody, so after Ann's shift the page on her
+     * phone is still the last word to her rota.
+     */
+    boolean countsOn(Audience audience, String receiver) {
+        return audience.receivers().contains(receiver)
+                || audience.named(lastNotified(audience)).receivers().contains(receiver);
+    }
+
+    /** The people who were last notified for the rotas and people of an audience. */
+    private List<String> lastNotified(Audience audience) {
+        return audience.names().stream()
+                .map(life.tracking().paging().people()::get)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
     /** The receivers that an audience may have led to: those of all people of its rotas, and of those who have covered a shift. */
     Set<String> receiversSoFar(Audience audience) {
         return receiversSoFar.computeIfAbsent(audience, any -> {
             Set<String> names = new HashSet<>(audience.names());
             names.addAll(recipients.coveredBy(audience.names(), now));
-            audience.names().stream()
-                    .map(life.tracking().paging().people()::get)
-                    .filter(Objects::nonNull)
-                    .forEach(names::add);
+            names.addAll(lastNotified(audience));
             Set<String> receivers = recipients.possibleReceivers(life.alert(), names);
             receivers.addAll(audience.receivers());
             return receivers;

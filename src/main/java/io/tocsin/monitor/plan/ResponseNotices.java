@@ -85,7 +85,7 @@ final class ResponseNotices {
             names.addAll(team.names());
             Set<String> receivers = new TreeSet<>(audiences.receiversSoFar(team.named(names)));
             receivers.retainAll(notices.heard());
-            receivers.removeIf(one -> audiences.own().receivers().contains(one) || isAwaited(one, team.severity()));
+            receivers.removeIf(one -> audiences.countsOn(audiences.own(), one) || isAwaited(one, team.severity()));
             notices.stopReminders(receivers::contains);
             notices.add(team, receivers, taken(event.detail(), team.team().ack()), Occasion.CHANGE);
         }
@@ -117,7 +117,7 @@ final class ResponseNotices {
     /** Whether a team still needs a response from a receiver. Of teams below a severity, the channels do not count. */
     private boolean isAwaited(String receiver, Severity severity) {
         return audiences.teams().stream()
-                .filter(team -> team.team().waitsForAnswer() && team.receivers().contains(receiver))
+                .filter(team -> team.team().waitsForAnswer() && audiences.countsOn(team, receiver))
                 .anyMatch(team -> notices.kinds.expectsAnswer(receiver, recipients)
                         || team.severity().compareTo(severity) >= 0);
     }
