@@ -127,7 +127,9 @@ final class Acknowledgements {
                         .filter(other -> other.at(at).suppression() != null && !hasAnotherSpeaker(other, cause, at))
                         .filter(other -> manual.standing(other, at).routes().stream()
                                 .anyMatch(route -> !route.names().isEmpty() && at >= other.firedAt + route.delay()))
-                        .allMatch(other -> mayBeAnswered(other, at) || Exemptions.apply(manual, other, at));
+                        .allMatch(other -> mayBeAnswered(other, at)
+                                || mayBeSilencedWithServers(other, at)
+                                || Exemptions.apply(manual, other, at));
     }
 
     private boolean hasAnotherSpeaker(History alert, History cause, int at) {

@@ -102,6 +102,14 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void pageForAnotherRotaTellsARotaOnlyIfItWentToItsPerson() {
+        assertFinds(
+                KeptNights.read("paged-person-takes-over-a-second-rota"),
+                UNTOLD,
+                again(to("ops-b-phone"), "ops-a-phone", 0).andThen(without(to("ops-b-phone"))));
+    }
+
+    @Test
     void causeMayPauseWithoutAServerOnlyWhileAnotherOnePagesForThat() {
         assertFinds(
                 KeptNights.read("wider-cause-pauses-beside-a-switch"),
@@ -109,6 +117,22 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
                 played -> played.alerts.values().stream()
                         .filter(one -> one.toString().equals("nodes_unreachable switch sw1"))
                         .forEach(one -> one.endedAt = 1700));
+    }
+
+    @Test
+    void causeMayPauseBesideOtherDeadServersOnlyIfAButtonHasSilencedThem() {
+        assertFinds(
+                KeptNights.read("switch-pauses-beside-a-silenced-outage"),
+                "a step is missed",
+                played -> played.pressedSilences.clear());
+    }
+
+    @Test
+    void defaultRotaWaitsAfterAPauseOnlyForTheNextLevel() {
+        assertFinds(
+                KeptNights.read("default-rota-waits-after-the-pause-of-a-quorum"),
+                NOT_SHOWN,
+                without(to("ops-a-phone").and(between(2800, 4200))));
     }
 
     @Test
@@ -161,6 +185,19 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
         fails(600, 900, "n1", Layer.CACHE);
         fails(610, END, "n1", Layer.PROBE);
         assertFinds(UNTOLD, later(180, about("component_unhealthy")));
+    }
+
+    @Test
+    void routeThatBeginsAfterARepairIsPagedWhenTheWaitEnds() {
+        assertFinds(KeptNights.read("hours-end-while-a-proxy-waits-after-a-repair"), UNTOLD, later(150, to("slack")));
+    }
+
+    @Test
+    void waitAfterARepairExcusesNoRouteThatWasDueBefore() {
+        row("db", "db-chat db-lead");
+        fails(600, 690, "n1", Layer.DISK);
+        fails(600, END, "n1", Layer.PROXY);
+        assertFinds(UNTOLD, without(to("db-chat").and(between(0, 800))));
     }
 
     @Test

@@ -68,9 +68,9 @@ final class Exemptions {
         return speaker != alert && manual.mayCause(speaker, alert);
     }
 
-    /** When the pause of a cause that belongs to nobody ends, its teams are paged, and the default pager only by the next level. */
+    /** When the pause of a cause that belongs to nobody ends, its teams are paged, and the default pager and rota only by the next level. */
     static boolean waitsForTheNextLevel(Manual manual, String name, History cause, int at) {
-        return name.equals("pagerduty")
+        return (name.equals("pagerduty") || name.equals("oncall"))
                 && cause.revisions.stream()
                         .anyMatch(one -> one.at() <= at && one.alert().escalationPaused())
                 && manual.moments(Math.max(cause.firedAt, at - 15 * Span.MINUTE), at).stream()

@@ -122,6 +122,7 @@ final class ThreePromises implements Invariant {
             if (inbox.stream().anyMatch(message -> alerts.stream().anyMatch(one -> standsFor(message, one, inbox, at)))
                     || Exemptions.apply(manual, alert, at)
                     || Exemptions.waitsForTheNextLevel(manual, name, alert, at)
+                    || isNewDuringARepairWait(name, alert, at)
                     || responses.mayBeSilencedWithServers(alert, at)) {
                 return null;
             }
@@ -145,14 +146,23 @@ final class ThreePromises implements Invariant {
             return answered ? NOT_SHOWN : UNTOLD;
         }
 
-        /** Whether the person who is on call now has an open page for an alert, as a colleague has passed it to them earlier. */
+        /** Whether an alert was named in the page of one that has just been repaired, and has been routed to a name only since. */
+        private boolean isNewDuringARepairWait(String name, History alert, int at) {
+            return manual.transcript.messages.stream()
+                    .filter(page -> page.calls() && Exemptions.waitsAfter(manual, page.alert(), alert, at))
+                    .filter(page -> page.isCritical() && alert.isOpen(page.alert().endedAt) && shown.names(page, alert))
+                    .anyMatch(page -> manual.moments(alert.firedAt, page.alert().endedAt).stream()
+                            .noneMatch(then -> isRoutedTo(name, alert, then)));
+        }
+
+        /** Whether somebody who has been on call for a name on the route has an open page, as by a colleague or for another rota. */
         private boolean wasPagedBeforeTheShift(String name, History alert, int at) {
-            return manual.transcript.passedOn.stream()
-                    .filter(pass -> pass.at() <= at && manual.leadsTo(name, Installation.phone(pass.to()), at))
-                    .anyMatch(pass -> inbox(pass.to()).stream()
-                            .anyMatch(page -> page.decidedAt() == pass.at()
-                                    && page.at() <= at
-                                    && standsFor(page, alert, List.of(), at)));
+            return manual.deliveries.attempts().stream()
+                    .filter(page -> page.tells() && page.at() <= at)
+                    .filter(page -> standsFor(page, alert, List.of(), at))
+                    .anyMatch(page -> manual.moments(page.at(), at).stream()
+                            .anyMatch(then -> manual.leadsTo(name, Manual.phoneOf(page.receiver()), then)
+                                    && isRoutedTo(name, alert, then)));
         }
 
         private boolean hasIncidentOfACause(List<Message> inbox, History alert, int at) {
