@@ -96,8 +96,14 @@ final class AnswersStopTheirOwn implements Invariant {
                 for (Route route : manual.standing(now, at).routes()) {
                     int start =
                             goesOn && runningSince.containsKey(route) ? runningSince.get(route) : at + route.delay();
-                    // a group escalates by the steps of its leader
-                    boolean follows = speakerNow != speaker && speakerNow != now && !manual.mayCause(speakerNow, now);
+                    // a group escalates by the steps of its leader, and a cause by its own on a route that it shares
+                    boolean follows = speakerNow != speaker
+                            && speakerNow != now
+                            && (!manual.mayCause(speakerNow, now)
+                                    || speaker == now
+                                            && manual.standing(speakerNow, at)
+                                                    .possibleRoutes()
+                                                    .contains(route));
                     running.put(route, follows ? Math.max(start, speakerNow.firedAt + route.delay()) : start);
                 }
             }
@@ -110,13 +116,14 @@ final class AnswersStopTheirOwn implements Invariant {
     }
 
     /**
-     * Whether a team is affected by one cause in place of another, which keeps the times of its steps. They count anew when it is first
-     * affected or released, and when the route of its cause changes.
+     * Whether a cause of another team takes over from the alert itself or from another such cause, which keeps the times of its steps.
+     * They count again when it is released, and when the route of its cause changes.
      */
     private static boolean changesItsCause(Manual manual, History alert, History former, History cause, int at) {
         Set<Route> routes = manual.standing(alert, at).routes();
         return former != cause
-                && Stream.of(former, cause)
+                && cause != alert
+                && (former == alert ? Stream.of(cause) : Stream.of(former, cause))
                         .allMatch(one -> manual.mayCause(one, alert)
                                 && one.isOpen(at)
                                 && Collections.disjoint(manual.standing(one, at).possibleRoutes(), routes));

@@ -298,6 +298,20 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void causeOnTheSameRouteExcusesAStepOnlyUntilItsOwnIsDue() {
+        assertFinds(KeptNights.read("paged-alert-joins-a-cause-on-its-route"), MISSED, later(90, to("ops-a-phone")));
+    }
+
+    @Test
+    void causeOfAnotherTeamDoesNotRestartTheStepsOfAnAlertThatHasPaged() {
+        row("shop", "shop-chat", step("shop-lead", 600, 0));
+        row("db", "db-chat");
+        fires(600, END, "HighErrorRate", "shop");
+        die(900, END, "n1");
+        assertFinds(MISSED, later(90, to("shop-lead-phone")));
+    }
+
+    @Test
     void onlyAStaleAlertKeepsItsTeam() {
         row("db", "db-chat");
         fails(600, END, "n1", Layer.CACHE);

@@ -7,6 +7,7 @@ import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Episode;
 import io.tocsin.model.Life;
 import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Schedule;
@@ -87,6 +88,9 @@ public final class ConsequenceIndex {
 
         /** The earliest steps that consequences have brought from another cause, until the team has taken them on; otherwise null. */
         StepProgress inherited;
+
+        /** The consequences that bring steps of their own, as they have paged before they joined, until the team has looked at those. */
+        final Set<String> joined = new TreeSet<>();
 
         /** Null while no consequence has a present problem. */
         private String sample;
@@ -182,6 +186,9 @@ public final class ConsequenceIndex {
                 places.put(id, after);
             }
             Team team = after == null ? null : after.team;
+            if (team != null && bringsOwnSteps(id, before) && team.joined.add(id)) {
+                causes.add(after.causeId);
+            }
             if (before != null && before.team != null && before.team != team) {
                 leave(id, before, causes);
                 if (team != null && team.key.equals(before.team.key)) {
@@ -202,6 +209,15 @@ public final class ConsequenceIndex {
         return causes;
     }
 
+    /** Whether a consequence was interrupted in its own escalation, and no team has looked at that yet. */
+    private boolean bringsOwnSteps(String id, Place before) {
+        if (before != null && before.team != null) {
+            return before.team.joined.contains(id);
+        }
+        Episode episode = open.apply(id).tracking().episode();
+        return episode != null && episode.interruption() != null;
+    }
+
     private static void passStepsOn(Place from, Team to, StepBuilder step) {
         AffectedTeam former = from.team.stored;
         StepProgress steps = former != null && former.waitsForAnswer()
@@ -216,6 +232,7 @@ public final class ConsequenceIndex {
         Team team = place.team;
         show(id, 0);
         team.consequences.remove(id);
+        team.joined.remove(id);
         if (team.sample == null || team.sample.equals(id)) {
             team.sample = null;
             causes.add(place.causeId);

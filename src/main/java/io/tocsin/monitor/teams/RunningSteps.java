@@ -30,7 +30,9 @@ import java.util.Set;
  *   <li>a critical consequence that has escalated by itself until now.
  * </ol>
  *
- * The names in the steps that were taken hear of the new cause, because the outbox skips what still waits for an alert that is held back.
+ * A team that is running already takes the times of a consequence that joins it with earlier ones.
+ *
+ * <p>The names in the steps that were taken hear of the new cause, because the outbox skips what still waits for an alert that is held back.
  * If the last of these steps is more than {@link Episode#LONGEST_GAP} ago, the team starts at level 0 instead: yesterday's call about a disk
  * is no reason to wake the boss at once for today's outage.
  */
@@ -88,6 +90,21 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
                 && team.level() <= inherited.level()
                 && !inherited.origin().isAfter(StepProgress.of(team).origin());
         return isEarlier && isRecent(inherited) ? inherited.applyTo(team) : team;
+    }
+
+    /** A team with the times of a consequence that has just joined it, if that one has paged by itself before the team began. */
+    AffectedTeam withTimesOfJoined(AffectedTeam team, ConsequenceIndex.Team members) {
+        if (team.route().severity() != Severity.CRITICAL) {
+            return team;
+        }
+        Instant origin = StepProgress.of(team).origin();
+        return members.joined.stream()
+                .map(this::interruptedSteps)
+                .filter(steps ->
+                        steps != null && isRecent(steps) && steps.origin().isBefore(origin))
+                .min(Comparator.comparing(StepProgress::origin))
+                .map(steps -> withInheritedTimes(team, steps))
+                .orElse(team);
     }
 
     /**

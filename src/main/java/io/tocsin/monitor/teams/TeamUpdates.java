@@ -182,6 +182,10 @@ public final class TeamUpdates {
                 AffectedTeam team = steps.withInheritedTimes(
                         before == null ? steps.begin(members, route) : before.as(members.key, route),
                         members.inherited);
+                // a restart sorts all consequences in again, and their team has seen them before
+                if (!runs || members.stored != null) {
+                    team = steps.withTimesOfJoined(team, members);
+                }
                 if (!runs) {
                     if (before == null) {
                         team = withFormerRowsOfCause(team);
@@ -209,7 +213,10 @@ public final class TeamUpdates {
                 teams.put(members.key, answered(team));
             }
             if (announced || !alert.suppression().isByAlert()) {
-                index.teams(alert.id()).forEach(members -> members.inherited = null);
+                for (ConsequenceIndex.Team members : index.teams(alert.id())) {
+                    members.inherited = null;
+                    members.joined.clear();
+                }
             }
             teams.replaceAll((key, team) -> running.contains(key) ? team : stopped(team, announced));
             if (!begun.isEmpty()) {
