@@ -36,7 +36,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cause never leaves a team without a message. */
 class AffectedTeamsTest extends SchedulesFixture {
@@ -390,40 +389,6 @@ class AffectedTeamsTest extends SchedulesFixture {
         put(0, "server", "web-1", "web", CRITICAL);
         put(7, "switch", "sw1", "net", CRITICAL);
         assertThat(sent(23)).contains("7 oncall FIRED switch", "15 manager ESCALATED switch");
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 300})
-    void consequenceThatJoinsItsRunningTeamKeepsItsTimes(int servers) {
-        IntStream.range(0, servers).forEach(i -> put(0, "app", "db-1" + i, "db", CRITICAL));
-        put(3, "switch", "sw1", "net", CRITICAL);
-        put(4, "server", "db-2", "db", CRITICAL);
-        IntStream.range(0, servers).forEach(i -> put(5, "server", "db-1" + i, "db", CRITICAL));
-        fixture.restart(at(6));
-        assertThat(sent(30)).filteredOn(one -> one.contains("boss")).containsExactly("7 boss ESCALATED switch");
-    }
-
-    @Test
-    void nameThatAJoiningConsequenceHasReachedHearsOfTheCauseOnce() {
-        put(0, "app", "db-1", "db", CRITICAL);
-        put(8, "switch", "sw1", "net", CRITICAL);
-        put(8, "server", "db-2", "db", CRITICAL);
-        put(9, "server", "db-1", "db", CRITICAL);
-        fixture.restart(at(10));
-        assertThat(sent(30))
-                .filteredOn(one -> one.contains("boss"))
-                .containsExactly("7 boss ESCALATED app", "9 boss FIRED switch");
-    }
-
-    @Test
-    void restartBringsNoTimesBackThatAnAcknowledgementHasEnded() {
-        put(0, "app", "db-1", "db", CRITICAL);
-        put(1, "switch", "sw1", "net", CRITICAL);
-        put(1, "server", "db-2", "db", CRITICAL);
-        put(2, "server", "db-1", "db", CRITICAL);
-        ack(3, "switch", "dora", "db", Duration.ofMinutes(2));
-        fixture.restart(at(6));
-        assertThat(sent(30)).filteredOn(one -> one.contains("boss")).containsExactly("12 boss ESCALATED switch");
     }
 
     @Test

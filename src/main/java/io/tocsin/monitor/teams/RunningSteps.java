@@ -30,13 +30,13 @@ import java.util.Set;
  *   <li>a critical consequence that has escalated by itself until now.
  * </ol>
  *
- * A team that is running already takes the times of a consequence that joins it with earlier ones.
+ * If a consequence that has paged by itself joins a team later, each step comes at the earlier of their two times.
  *
  * <p>The names in the steps that were taken hear of the new cause, because the outbox skips what still waits for an alert that is held back.
  * If the last of these steps is more than {@link Episode#LONGEST_GAP} ago, the team starts at level 0 instead: yesterday's call about a disk
  * is no reason to wake the boss at once for today's outage.
  */
-record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
+record RunningSteps(AlertRegistry alerts, ConsequenceIndex index, Life cause, Instant now) {
 
     /** A team that has not been running under this cause. It may have had another key, as when hours have ended between two returns. */
     AffectedTeam begin(ConsequenceIndex.Team members, AffectedTeam.TeamRoute route) {
@@ -92,19 +92,31 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
         return isEarlier && isRecent(inherited) ? inherited.applyTo(team) : team;
     }
 
-    /** A team with the times of a consequence that has just joined it, if that one has paged by itself before the team began. */
-    AffectedTeam withTimesOfJoined(AffectedTeam team, ConsequenceIndex.Team members) {
-        if (team.route().severity() != Severity.CRITICAL) {
+    /**
+     * A team whose steps are at least as far as those of each consequence that has just joined it after paging by itself.
+     *
+     * @param mayBeRestart whether the consequences may only have been sorted in again. Steps from before the team's present level then
+     *     stay out, as it has seen them, and an acknowledgement may have ended them since.
+     */
+    AffectedTeam withStepsOfJoined(AffectedTeam team, ConsequenceIndex.Team members, boolean mayBeRestart) {
+        if (members.joined.isEmpty() || team.ack() != null || team.route().severity() != Severity.CRITICAL) {
             return team;
         }
-        Instant origin = StepProgress.of(team).origin();
-        return members.joined.stream()
-                .map(this::interruptedSteps)
-                .filter(steps ->
-                        steps != null && isRecent(steps) && steps.origin().isBefore(origin))
-                .min(Comparator.comparing(StepProgress::origin))
-                .map(steps -> withInheritedTimes(team, steps))
-                .orElse(team);
+        StepProgress progress = StepProgress.of(team);
+        for (String id : members.joined) {
+            StepProgress own = interruptedSteps(id);
+            if (own == null || !isRecent(own)) {
+                continue;
+            }
+            Episode episode = alerts.life(id).tracking().episode();
+            boolean isSeen = mayBeRestart && episode.interruption().at().isBefore(team.levelSince());
+            // each release pages those names again, so they are not woken for each return of the cause too
+            boolean pagesAtEachRelease = own.level() > 0 && comesAndGoes() && episode.repeats();
+            if (!isSeen && !pagesAtEachRelease) {
+                progress = progress.atLeast(own);
+            }
+        }
+        return progress.applyTo(team);
     }
 
     /**
@@ -151,8 +163,8 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
     }
 
     private AffectedTeam afterOwnSteps(AffectedTeam team, ConsequenceIndex.Team members) {
-        boolean comesAndGoes =
-                cause.tracking().episode() != null && cause.tracking().episode().repeats();
+        members.joined.clear();
+        boolean comesAndGoes = comesAndGoes();
         boolean hasRun = cause.tracking().affected().stream()
                 .anyMatch(other -> other.key().equals(team.key()));
         boolean wasReleased = members.consequences.stream()
@@ -170,6 +182,10 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
                 .orElse(team);
     }
 
+    private boolean comesAndGoes() {
+        return cause.tracking().episode() != null && cause.tracking().episode().repeats();
+    }
+
     /** Whether the cause has fired soon after the last step of a team. */
     private boolean isNewsTo(AffectedTeam team) {
         return isRecent(StepProgress.of(team)) && !cause.alert().firedAt().isBefore(team.levelSince());
@@ -177,14 +193,20 @@ record RunningSteps(AlertRegistry alerts, Life cause, Instant now) {
 
     /** Null if the consequence has not escalated by itself lately. */
     private StepProgress interruptedSteps(String consequenceId) {
-        Episode episode = alerts.life(consequenceId).tracking().episode();
+        Life life = alerts.life(consequenceId);
+        Episode episode = life.tracking().episode();
         if (episode == null || !episode.awaitsReturn(now)) {
             return null;
         }
         Episode.Interruption kept = episode.interruption();
-        // the steps of a row's earlier hours call nobody any more
-        Map<String, Instant> called = new HashMap<>(kept.schedule().escalated());
-        called.keySet().retainAll(kept.escalatedTo());
+        Map<String, Instant> called = new HashMap<>();
+        kept.schedule().escalated().forEach((name, at) -> {
+            // the steps of a row's earlier hours call nobody any more
+            if (kept.escalatedTo().contains(name)) {
+                // the labels of the consequence choose the target, and not those of its cause
+                index.resolve(life.alert(), List.of(name)).forEach(target -> called.put(target, at));
+            }
+        });
         return alerts.step()
                 .asNotified(
                         consequenceId,

@@ -161,7 +161,7 @@ public final class TeamUpdates {
             boolean announced = cause.phase().mayNotify();
             Set<String> running = new HashSet<>();
             List<AffectedTeam> begun = new ArrayList<>();
-            RunningSteps steps = new RunningSteps(alerts, cause, now);
+            RunningSteps steps = new RunningSteps(alerts, index, cause, now);
             for (ConsequenceIndex.Team members : index.teams(alert.id())) {
                 AffectedTeam stored = teams.get(members.key);
                 Life sample = index.sample(
@@ -182,10 +182,6 @@ public final class TeamUpdates {
                 AffectedTeam team = steps.withInheritedTimes(
                         before == null ? steps.begin(members, route) : before.as(members.key, route),
                         members.inherited);
-                // a restart sorts all consequences in again, and their team has seen them before
-                if (!runs || members.stored != null) {
-                    team = steps.withTimesOfJoined(team, members);
-                }
                 if (!runs) {
                     if (before == null) {
                         team = withFormerRowsOfCause(team);
@@ -205,8 +201,10 @@ public final class TeamUpdates {
                             stored);
                     begun.add(team);
                 }
-                // the people of a step that was taken under another cause have yet to hear of this one
-                if (before == null || team.level() > before.level()) {
+                Set<String> called = team.calledNames();
+                team = steps.withStepsOfJoined(team, members, runs && members.stored == null);
+                // the people of a step that was taken under another alert have yet to hear of this one
+                if (before == null || team.level() > before.level() || !called.containsAll(team.calledNames())) {
                     tell(team, RouteEvent.Kind.AFFECTED, null);
                 }
                 running.add(members.key);
@@ -215,7 +213,8 @@ public final class TeamUpdates {
             if (announced || !alert.suppression().isByAlert()) {
                 for (ConsequenceIndex.Team members : index.teams(alert.id())) {
                     members.inherited = null;
-                    members.joined.clear();
+                    // a warning keeps its steps for when it is critical again
+                    members.joined.removeIf(id -> alerts.life(id).alert().severity() == Severity.CRITICAL);
                 }
             }
             teams.replaceAll((key, team) -> running.contains(key) ? team : stopped(team, announced));
