@@ -312,6 +312,14 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void leaderTakesTheStepForAConsequenceOfItsFollower() {
+        assertFinds(
+                KeptNights.read("returning-cause-follows-a-site"),
+                "a returning problem misses a step",
+                without(to("ops-a-phone").and(about("component_unhealthy"))));
+    }
+
+    @Test
     void onlyAStaleAlertKeepsItsTeam() {
         row("db", "db-chat");
         fails(600, END, "n1", Layer.CACHE);

@@ -64,7 +64,7 @@ final class ReturningProblemsEscalate implements Invariant {
         /** All alerts that may stand for those of the episode. */
         private final List<History> causes;
 
-        /** The messages that ask somebody to act on the episode, as itself or as a cause. */
+        /** The messages that ask somebody to act on the episode, as itself, as a cause or as the leader of that. */
         private final List<Message> calls;
 
         private NavigableSet<Integer> handOvers;
@@ -83,8 +83,17 @@ final class ReturningProblemsEscalate implements Invariant {
                     .filter(cause -> cause.isEverCritical() && manual.mayCause(cause, episode.get(0)))
                     .toList();
             this.calls = manual.deliveries.attempts().stream()
-                    .filter(one -> one.calls() && (episode.contains(one.alert()) || causes.contains(one.alert())))
+                    .filter(one -> one.calls()
+                            && (episode.contains(one.alert()) || causes.contains(one.alert()) || leadsItsCause(one)))
                     .toList();
+        }
+
+        /** Whether a message is about the leader of the group that a cause of the episode follows, and so escalates for both. */
+        private boolean leadsItsCause(Message call) {
+            return causes.stream()
+                    .anyMatch(cause -> cause.isOpen(call.decidedAt())
+                            && manual.mayShareAFault(call.alert(), cause)
+                            && manual.transcript.speaker(cause, call.decidedAt()) == call.alert());
         }
 
         Optional<Violation> missedStep() {
