@@ -78,7 +78,7 @@ public final class FollowerNotices {
                         && leader.alert().acknowledged()) {
                     notices.withhold(receiver, "the incident is acknowledged with its first alert");
                 }
-            } else if (isNews && !isIncident && !isCall(receiver)) {
+            } else if ((isNews || stillReadsAsTaken(notice)) && !isIncident && !isCall(receiver)) {
                 notices.quieten(receiver);
             } else if (isIncident ? shares : !(isNews && state.overdue() && isOnlyCalled(receiver))) {
                 unnamed |= isNews && (isIncident || isOnlyCalled(receiver));
@@ -162,6 +162,21 @@ public final class FollowerNotices {
                                 && !other.alert().acknowledged()
                                 && !isOnlyKnownAsTaken(other, receiver)
                                 && other.tracking().group().mentions().hasNamed(alert, receiver));
+    }
+
+    /** Whether the acknowledgement of a critical alert ends, and no message about its leader or its cause says so in that moment. */
+    private boolean stillReadsAsTaken(Notice notice) {
+        Instant ended = notices.now.truncatedTo(ChronoUnit.MICROS);
+        return notice.news().kind() == ChangeKind.ACK_EXPIRED
+                && leader != null
+                && life.alert().severity() == Severity.CRITICAL
+                && Stream.of(leader, cause)
+                        .filter(other -> other != null && !other.alert().acknowledged())
+                        .map(other -> other.tracking().group().mentions())
+                        .noneMatch(told -> told.hasNamed(life.alert(), notice.receiver())
+                                && !told.messages()
+                                        .getOrDefault(notice.receiver(), Instant.MIN)
+                                        .isBefore(ended));
     }
 
     /** A follower whose acknowledgement has ended may have had no message since, so that its last one still reads as handled. */
