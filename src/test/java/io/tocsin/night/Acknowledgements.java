@@ -74,7 +74,7 @@ final class Acknowledgements {
             }
             for (History one : Exemptions.withStandIns(manual, alert, at)) {
                 if (answered(ack).stream()
-                        .anyMatch(answered -> manual.mayShareAFault(answered, one)
+                        .anyMatch(answered -> standsForALink(answered, one, ack)
                                 && !manual.mayCause(answered, one)
                                 && (!outlasts(one, answered, at) || awaitsAnotherRepair(one, ack, at))
                                 && shown.wasShown(ack.sight(), answered(ack), one)
@@ -84,6 +84,14 @@ final class Acknowledgements {
             }
         }
         return false;
+    }
+
+    /** An alert of Prometheus is no link of a chain, but its messages stand for the links that it holds back. */
+    private boolean standsForALink(History answered, History other, Acknowledgement ack) {
+        return Chains.mayBeLink(answered)
+                ? manual.mayShareAFault(answered, other)
+                : manual.withConsequences(answered, ack.span().from()).stream()
+                        .anyMatch(link -> manual.mayShareAFault(link, other));
     }
 
     private boolean outlasts(History alert, History cause, int at) {

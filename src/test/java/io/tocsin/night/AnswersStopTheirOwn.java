@@ -96,14 +96,11 @@ final class AnswersStopTheirOwn implements Invariant {
                 for (Route route : manual.standing(now, at).routes()) {
                     int start =
                             goesOn && runningSince.containsKey(route) ? runningSince.get(route) : at + route.delay();
-                    // a group escalates by the steps of its leader, and a cause by its own on a route that it shares
+                    // a group escalates by the steps of its leader, and a cause by its own where it has the same ones
                     boolean follows = speakerNow != speaker
                             && speakerNow != now
                             && (!manual.mayCause(speakerNow, now)
-                                    || speaker == now
-                                            && manual.standing(speakerNow, at)
-                                                    .possibleRoutes()
-                                                    .contains(route));
+                                    || speaker == now && hasStepsOf(manual, speakerNow, route, at));
                     running.put(route, follows ? Math.max(start, speakerNow.firedAt + route.delay()) : start);
                 }
             }
@@ -127,6 +124,11 @@ final class AnswersStopTheirOwn implements Invariant {
                         .allMatch(one -> manual.mayCause(one, alert)
                                 && one.isOpen(at)
                                 && Collections.disjoint(manual.standing(one, at).possibleRoutes(), routes));
+    }
+
+    private static boolean hasStepsOf(Manual manual, History cause, Route route, int at) {
+        return manual.standing(cause, at).possibleRoutes().stream()
+                .anyMatch(own -> own.equals(route) || own.shippedSteps() && route.shippedSteps());
     }
 
     /** What outlasts the repair of its group pages again from level 0, within the resolve delay of the repaired alert or the wait after it. */

@@ -6,6 +6,8 @@ import io.tocsin.night.Transcript.Message;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the manual allows of steps and further calls excuses neither a missed step nor a surplus call beside it. */
 @Slow
@@ -297,9 +299,18 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
         assertFinds(KeptNights.read("unreachable-rota-beside-a-chat"), "a step is missed", without(to("pagerduty")));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"paged-alert-joins-a-cause-on-its-route", "paged-alert-shares-the-default-escalation"})
+    void causeWithTheSameStepsExcusesOneOnlyUntilItsOwnIsDue(String night) {
+        assertFinds(KeptNights.read(night), MISSED, later(90, to("ops-a-phone")));
+    }
+
     @Test
-    void causeOnTheSameRouteExcusesAStepOnlyUntilItsOwnIsDue() {
-        assertFinds(KeptNights.read("paged-alert-joins-a-cause-on-its-route"), MISSED, later(90, to("ops-a-phone")));
+    void responseToAnAlertOfPrometheusCoversOnlyALikelyConsequenceThatItHasShown() {
+        assertFinds(
+                KeptNights.read("alert-of-prometheus-names-a-site"),
+                "a route is not told",
+                played -> played.planned.removeIf(one -> "n4".equals(one.alert().node())));
     }
 
     @Test
