@@ -95,8 +95,8 @@ record RunningSteps(AlertRegistry alerts, ConsequenceIndex index, Life cause, In
     /**
      * A team whose steps are at least as far as those of each consequence that has just joined it after paging by itself.
      *
-     * @param mayBeRestart whether the consequences may only have been sorted in again. Steps from before the team's present level then
-     *     stay out, as it has seen them, and an acknowledgement may have ended them since.
+     * @param mayBeRestart whether the consequences may only have been sorted in again. Steps that were interrupted before now then stay out,
+     *     as the team has seen them, and hours or an acknowledgement may have ended them since.
      */
     AffectedTeam withStepsOfJoined(AffectedTeam team, ConsequenceIndex.Team members, boolean mayBeRestart) {
         if (members.joined.isEmpty() || team.ack() != null || team.route().severity() != Severity.CRITICAL) {
@@ -109,7 +109,7 @@ record RunningSteps(AlertRegistry alerts, ConsequenceIndex index, Life cause, In
                 continue;
             }
             Episode episode = alerts.life(id).tracking().episode();
-            boolean isSeen = mayBeRestart && episode.interruption().at().isBefore(team.levelSince());
+            boolean isSeen = mayBeRestart && episode.interruption().at().isBefore(now);
             // each release pages those names again, so they are not woken for each return of the cause too
             boolean pagesAtEachRelease = own.level() > 0 && comesAndGoes() && episode.repeats();
             if (!isSeen && !pagesAtEachRelease) {
