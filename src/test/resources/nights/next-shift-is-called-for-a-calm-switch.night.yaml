@@ -1,0 +1,152 @@
+# an alert escalates while its readings are normal: ops-a-phone gets "escalated nodes_unreachable switch sw5" at 03:40:08 (ops-a is on call now, in place of ops-b)
+seed: 1327868
+installation:
+  teams: [db, shop, web]
+  nodes:
+  - {name: n1, team: db, env: prod, place: sw3}
+  - {name: n2, team: web, env: prod, place: sw2}
+  - {name: n3, team: shop, env: test, place: sw4}
+  - {name: n4, team: shop, env: prod, place: sw1}
+  - {name: n5, team: db, env: test, place: sw6}
+  - {name: n6, team: db, env: prod, place: sw5}
+  - {name: n7, team: db, env: test, place: sw3}
+  - {name: n8, team: web, env: prod, place: sw4}
+  - {name: n9, team: web, env: prod, place: sw1}
+  - {name: n10, team: db, env: prod, place: sw3}
+  - {name: n11, team: web, env: prod, place: sw4}
+  - {name: n12, team: shop, env: prod, place: sw5}
+  - {name: n13, team: web, env: prod, place: sw4}
+  - {name: n14, team: shop, env: prod, place: sw1, appTeam: web}
+  - {name: n15, team: shop, env: prod, place: sw5}
+  - {name: site2, team: web, env: prod, place: nowhere}
+  - {name: site1, team: web, env: prod, place: nowhere}
+  quorum: []
+  rows:
+  - {labels: [{label: team, values: [db]}], receivers: [db-chat], steps: [], groupWait: 30, continues: true, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [db]}], severity: critical, receivers: [db-pager], steps: [{to: [db-oncall], after: 540}], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [web]}], receivers: [web-chat], steps: [], groupWait: 30, continues: true, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [web]}], severity: critical, receivers: [web-pager], steps: [], groupWait: 30, groupBy: "", unless: []}
+  windows: []
+  handover: 3420
+events:
+- LaterCall: {span: 03:00:00, person: db-a, after: 600}
+- LaterCall: {span: 03:00:00, person: db-b, after: 240}
+- LaterCall: {span: 03:00:00, person: db-lead, after: 120}
+- LaterCall: {span: 03:00:00, person: shop-a, after: 240}
+- DeadMethod: {span: 03:00:00-04:26:00, receiver: shop-a-phone}
+- DeadMethod: {span: 03:00:00-04:17:00, receiver: shop-a-call}
+- LaterCall: {span: 03:00:00, person: shop-b, after: 540}
+- DeadMethod: {span: 03:00:00-04:30:00, receiver: shop-lead-phone}
+- LaterCall: {span: 03:00:00, person: web-a, after: 180}
+- LaterCall: {span: 03:00:00, person: web-b, after: 360}
+- DeadMethod: {span: 03:00:00-04:01:00, receiver: web-b-phone}
+- LaterCall: {span: 03:00:00, person: web-lead, after: 660}
+- LaterCall: {span: 03:00:00, person: ops-b, after: 120}
+- LaterCall: {span: 03:00:00, person: manager, after: 180}
+- LostExporter: {span: 03:02:19-03:35:47, node: n15}
+- Press: {span: 03:10:19, choice: 421, late: 127}
+- Chosen: {span: 03:10:19, receiver: slack, alert: "node_silent n15"}
+- Takeover: {span: 03:10:43-03:36:43, rota: web-oncall, person: web-a}
+- Answer: {span: 03:13:07, choice: 389, lasts: 720}
+- Outage: {span: 03:16:47-03:35:47, nodes: [n15]}
+- Takeover: {span: 03:17:49-03:36:49, rota: oncall, person: ops-b}
+- Answer: {span: 03:21:16, choice: 358}
+- Chosen: {span: 03:21:16, receiver: pagerduty, alert: "node_failure n15"}
+- Outage: {span: 03:22:34-03:24:30, nodes: [n4, n1, n11, n14, n12]}
+- Answer: {span: 03:22:34, choice: 46}
+- Answer: {span: 03:22:58, choice: 756}
+- Chosen: {span: 03:22:58, receiver: pagerduty, alert: "nodes_unreachable switch sw5"}
+- LayerFault: {span: 03:23:06-03:23:47, node: n1, layer: PROXY}
+- HandBack: {span: 03:23:12, kind: PASS_ON, choice: 47, lasts: 120}
+- LayerFault: {span: 03:23:39-03:42:40, node: n4, layer: PROBE}
+- Answer: {span: 03:24:04, choice: 723}
+- Chosen: {span: 03:24:04, receiver: db-pager, alert: "nodes_down n1 and others"}
+- Answer: {span: 03:24:18, choice: 761}
+- Chosen: {span: 03:24:18, receiver: slack, alert: "nodes_unreachable switch sw1"}
+- LayerFault: {span: 03:24:53-03:39:35, node: n2, layer: DATABASE}
+- HandBack: {span: 03:24:55, kind: CHANGE_DURATION, choice: 420, lasts: 300}
+- LayerFault: {span: 03:25:04-03:25:46, node: n1, layer: PROXY}
+- Answer: {span: 03:25:28, choice: 608}
+- Chosen: {span: 03:25:28, receiver: pagerduty, alert: "component_unhealthy n4/site{env=prod, instance=n4:9100, job=node, switch=sw1}"}
+- HandBack: {span: 03:25:37, kind: WITHDRAW, choice: 12, lasts: 420}
+- HandBack: {span: 03:25:44, kind: PASS_ON, choice: 39, lasts: 360}
+- Outage: {span: 03:25:58-03:40:03, nodes: [site2, site1]}
+- HandBack: {span: 03:26:00, kind: CHANGE_DURATION, choice: 49, lasts: 180}
+- Outage: {span: 03:26:09-03:27:19, nodes: [n4, n1, n11, n14, n12]}
+- Answer: {span: 03:26:21, choice: 567}
+- Chosen: {span: 03:26:21, receiver: slack, alert: "node_silent n15"}
+- Answer: {span: 03:26:23, choice: 950}
+- Chosen: {span: 03:26:23, receiver: ops-b-phone, alert: "component_unhealthy n4/site{env=prod, instance=n4:9100, job=node, switch=sw1}"}
+- Firing: {span: 03:26:37-03:48:49, name: AppServerDown, labels: {job: service-8008, severity: critical, team: web}}
+- HandBack: {span: 03:26:44, kind: WITHDRAW, choice: 712, lasts: 360}
+- HandBack: {span: 03:26:47, kind: CHANGE_DURATION, choice: 572, lasts: 60}
+- LayerFault: {span: 03:26:49-03:27:54, node: n1, layer: PROXY}
+- Firing: {span: 03:26:52-03:57:34, name: HighErrorRate, node: n11, labels: {instance: n11:8006, job: service-8006, severity: critical, team: web}}
+- HandBack: {span: 03:27:03, kind: PASS_ON, choice: 464, lasts: 240}
+- Answer: {span: 03:27:07, choice: 10}
+- Chosen: {span: 03:27:07, receiver: web-chat, alert: "nodes_down n1 and others"}
+- Answer: {span: 03:27:13, choice: 110}
+- Chosen: {span: 03:27:13, receiver: manager-phone, alert: "nodes_unreachable switch sw5"}
+- HandBack: {span: 03:27:36, kind: CHANGE_DURATION, choice: 234, lasts: 180}
+- Answer: {span: 03:27:40, choice: 322}
+- HandBack: {span: 03:27:40, kind: WITHDRAW, choice: 128, lasts: 60}
+- Chosen: {span: 03:27:40, receiver: slack, alert: "node_failure n15"}
+- HandBack: {span: 03:27:52, kind: WITHDRAW, choice: 239}
+- LayerFault: {span: 03:28:44-03:30:22, node: n1, layer: PROXY}
+- Outage: {span: 03:29:08-03:30:34, nodes: [n4, n1, n11, n14, n12]}
+- Answer: {span: 03:29:28, choice: 864}
+- Chosen: {span: 03:29:28, receiver: web-chat, alert: "node_failure site2"}
+- Answer: {span: 03:29:44, choice: 823}
+- Chosen: {span: 03:29:44, receiver: web-pager, alert: "AppServerDown default{team=web}"}
+- Answer: {span: 03:29:57, choice: 182}
+- Chosen: {span: 03:29:57, receiver: slack, alert: "nodes_unreachable switch sw1"}
+- Answer: {span: 03:30:10, choice: 567}
+- Chosen: {span: 03:30:10, receiver: slack, alert: "node_failure n15"}
+- Answer: {span: 03:30:23, choice: 35}
+- Chosen: {span: 03:30:23, receiver: slack, alert: "node_silent n15"}
+- HandBack: {span: 03:30:50, kind: CHANGE_DURATION, choice: 412, lasts: 420}
+- LayerFault: {span: 03:31:23-03:39:42, node: n1, layer: PROXY}
+- HandBack: {span: 03:31:30, kind: PASS_ON, choice: 507, lasts: 120}
+- Outage: {span: 03:31:42-03:33:32, nodes: [n4, n1, n11, n14, n12]}
+- Answer: {span: 03:31:42, choice: 93}
+- Chosen: {span: 03:31:42, receiver: web-pager, alert: "HighErrorRate n11{team=web}"}
+- HandBack: {span: 03:32:35, kind: CHANGE_DURATION, choice: 746, lasts: 360}
+- Press: {span: 03:33:15, choice: 744, late: 164}
+- Chosen: {span: 03:33:15, receiver: web-chat, alert: "postgresql_down n2/pg_up{env=prod, instance=n2:9100, job=node, switch=sw2}"}
+- LayerFault: {span: 03:33:51-03:39:23, node: n3, layer: DATABASE}
+- HandBack: {span: 03:34:20, kind: PASS_ON, choice: 724, lasts: 120}
+- HandBack: {span: 03:34:30, kind: PASS_ON, choice: 791, lasts: 240}
+- Press: {span: 03:35:17, silences: true, choice: 736}
+- HandBack: {span: 03:35:17, kind: PASS_ON, choice: 277, lasts: 180}
+- Chosen: {span: 03:35:17, receiver: manager-phone, alert: "postgresql_down n2/pg_up{env=prod, instance=n2:9100, job=node, switch=sw2}"}
+- Outage: {span: 03:35:18-03:36:33, nodes: [n4, n1, n11, n14, n12]}
+- Answer: {span: 03:35:26, choice: 382}
+- Chosen: {span: 03:35:26, receiver: web-pager, alert: "nodes_down n1 and others"}
+- Answer: {span: 03:35:28, choice: 846}
+- HandBack: {span: 03:35:28, kind: WITHDRAW, choice: 223, lasts: 360}
+- Chosen: {span: 03:35:28, receiver: db-pager, alert: "nodes_down n1 and others"}
+- Answer: {span: 03:35:36, choice: 381}
+- Chosen: {span: 03:35:36, receiver: web-chat, alert: "nodes_down n1 and others"}
+- Answer: {span: 03:35:40, choice: 311}
+- Chosen: {span: 03:35:40, receiver: slack, alert: "nodes_unreachable switch sw1"}
+- Answer: {span: 03:36:29, choice: 830}
+- Chosen: {span: 03:36:29, receiver: db-pager, alert: "nodes_down n1 and others"}
+- Answer: {span: 03:36:30, choice: 759}
+- Chosen: {span: 03:36:30, receiver: web-pager, alert: "node_failure site1"}
+- HandBack: {span: 03:36:50, kind: PASS_ON, choice: 865, lasts: 300}
+- HandBack: {span: 03:37:39, kind: CHANGE_DURATION, choice: 680, lasts: 240}
+- Outage: {span: 03:38:06-03:39:51, nodes: [n4, n1, n11, n14, n12]}
+- HandBack: {span: 03:38:42, kind: PASS_ON, lasts: 180}
+- HandBack: {span: 03:39:01, kind: WITHDRAW, choice: 446, lasts: 420}
+- Answer: {span: 03:39:44, choice: 609}
+- HandBack: {span: 03:39:44, kind: WITHDRAW, choice: 585}
+- Chosen: {span: 03:39:44, receiver: web-pager, alert: "nodes_down n1 and others"}
+- Outage: {span: 03:40:33-04:23:59, nodes: [n11], prometheus: true}
+- HandBack: {span: 03:41:22, kind: CHANGE_DURATION, choice: 490, lasts: 180}
+- HandBack: {span: 03:41:52, kind: WITHDRAW, choice: 279}
+- HandBack: {span: 03:43:20, kind: WITHDRAW, choice: 70, lasts: 360}
+- Answer: {span: 03:45:09, choice: 457}
+- Chosen: {span: 03:45:09, receiver: slack, alert: "nodes_unreachable switch sw5"}
+- HandBack: {span: 03:46:48, kind: WITHDRAW, choice: 542, lasts: 420}
+- HandBack: {span: 03:54:11, kind: CHANGE_DURATION, choice: 628, lasts: 420}
+- DeadMethod: {span: 03:59:16-05:32:16, receiver: manager-phone}
