@@ -7,6 +7,7 @@ import io.tocsin.model.Episode;
 import io.tocsin.model.Life;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
+import io.tocsin.monitor.escalation.EscalationPlanner;
 import io.tocsin.monitor.escalation.StepProgress;
 import io.tocsin.monitor.registry.AlertRegistry;
 import java.time.Instant;
@@ -36,7 +37,8 @@ import java.util.Set;
  * If the last of these steps is more than {@link Episode#LONGEST_GAP} ago, the team starts at level 0 instead: yesterday's call about a disk
  * is no reason to wake the boss at once for today's outage.
  */
-record RunningSteps(AlertRegistry alerts, ConsequenceIndex index, Life cause, Instant now) {
+record RunningSteps(
+        AlertRegistry alerts, ConsequenceIndex index, EscalationPlanner escalations, Life cause, Instant now) {
 
     /** A team that has not been running under this cause. It may have had another key, as when hours have ended between two returns. */
     AffectedTeam begin(ConsequenceIndex.Team members, AffectedTeam.TeamRoute route) {
@@ -113,7 +115,10 @@ record RunningSteps(AlertRegistry alerts, ConsequenceIndex index, Life cause, In
             // each release pages those names again, so they are not woken for each return of the cause too
             boolean pagesAtEachRelease = own.level() > 0 && comesAndGoes() && episode.repeats();
             if (!isSeen && !pagesAtEachRelease) {
-                progress = progress.atLeast(own);
+                // a row whose hours have begun again since then counts from that beginning
+                Schedule present =
+                        escalations.afterGap(own.schedule(), alerts.life(id).alert(), now);
+                progress = progress.atLeast(new StepProgress(own.level(), own.levelSince(), present));
             }
         }
         return progress.applyTo(team);

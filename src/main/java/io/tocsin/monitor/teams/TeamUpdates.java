@@ -161,7 +161,7 @@ public final class TeamUpdates {
             boolean announced = cause.phase().mayNotify();
             Set<String> running = new HashSet<>();
             List<AffectedTeam> begun = new ArrayList<>();
-            RunningSteps steps = new RunningSteps(alerts, index, cause, now);
+            RunningSteps steps = new RunningSteps(alerts, index, escalations, cause, now);
             for (ConsequenceIndex.Team members : index.teams(alert.id())) {
                 AffectedTeam stored = teams.get(members.key);
                 Life sample = index.sample(
