@@ -114,12 +114,13 @@ final class AnswersStopTheirOwn implements Invariant {
 
     /**
      * Whether a cause of another team takes over from the alert itself or from another such cause, which keeps the times of its steps.
-     * They count again when it is released, and when the route of its cause changes.
+     * They count again when it is released, when a silence of its cause ends, and when the route of its cause changes.
      */
     private static boolean changesItsCause(Manual manual, History alert, History former, History cause, int at) {
         Set<Route> routes = manual.standing(alert, at).routes();
         return former != cause
                 && cause != alert
+                && (former != alert || !manual.standing(cause, at - 1).possiblySilenced())
                 && (former == alert ? Stream.of(cause) : Stream.of(former, cause))
                         .allMatch(one -> manual.mayCause(one, alert)
                                 && one.isOpen(at)

@@ -306,6 +306,12 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void stepsCountFromTheEndOfTheSilenceOfACauseAtTheLatest() {
+        assertFinds(
+                KeptNights.read("silence-of-a-cause-ends-above-a-paged-alert"), MISSED, later(90, to("shop-a-phone")));
+    }
+
+    @Test
     void responseToAnAlertOfPrometheusCoversOnlyALikelyConsequenceThatItHasShown() {
         assertFinds(
                 KeptNights.read("alert-of-prometheus-names-a-site"),
