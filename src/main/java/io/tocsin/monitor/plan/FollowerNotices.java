@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * the receiver                                         gets
  * ---------------------------------------------------  -----------------------------------------------------------------
  * keeps incidents                                      nothing, but the incident of the leader stays open for the alert
- * was told of it with another alert                    nothing
+ * was told of it with another alert                    nothing, unless it would go on reading as acknowledged
  * is a call                                            nothing
  * is any other one                                     one message at a low priority, if the alert is critical
  * </pre>
