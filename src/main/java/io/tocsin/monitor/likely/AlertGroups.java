@@ -111,6 +111,7 @@ public final class AlertGroups {
         }
         if (!life.phase().mayNotify()) {
             store(alone(alerts.life(id), false));
+            waitBehindSilence(alerts.life(id), now);
             agenda.reviewAt(life.alert().key(), null);
             return;
         }
@@ -138,12 +139,7 @@ public final class AlertGroups {
 
     /** Keeps an alert with its leader and under its acknowledgement, or lets it wait, or releases it. */
     private void goOn(Life life, Cause trigger, Instant now) {
-        GroupState.Cover cover = life.tracking().group().cover();
-        Life covering = cover == null ? null : alerts.life(cover.alertId());
-        // its cause may itself have outlasted the repair, and page again
-        boolean outlastsCause = cover != null
-                && cover.untilRepair()
-                && (leaders.isOver(covering, life, now) || !covering.alert().acknowledged());
+        boolean outlastsCause = outlastsCause(life, now);
         if (!outlastsCause && !life.link().follows()) {
             stopWaiting(life, now);
             return;
@@ -178,6 +174,27 @@ public final class AlertGroups {
                     false,
                     trigger,
                     now);
+        }
+    }
+
+    /** Whether an alert has its acknowledgement from a cause that is repaired, or that has itself outlasted a repair and pages again. */
+    private boolean outlastsCause(Life life, Instant now) {
+        GroupState.Cover cover = life.tracking().group().cover();
+        Life covering = cover == null ? null : alerts.life(cover.alertId());
+        return cover != null
+                && cover.untilRepair()
+                && (leaders.isOver(covering, life, now) || !covering.alert().acknowledged());
+    }
+
+    /**
+     * The wait after a repair also runs during a silence, so that an alert which has had its time pages when the silence ends. If a cause
+     * fails again meanwhile, it counts from the last repair.
+     */
+    private void waitBehindSilence(Life life, Instant now) {
+        if (!life.alert().suppression().isByAlert()) {
+            boolean isRepaired = outlastsCause(life, now)
+                    && links.causes(life).stream().allMatch(cause -> leaders.isOver(cause, life, now));
+            storeWait(life, isRepaired ? repairs.of(life, now) : null, now);
         }
     }
 

@@ -29,6 +29,7 @@ import io.tocsin.silence.AccountScope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -556,7 +557,8 @@ public final class TeamUpdates {
             Alert sample = alerts.life(team.route().consequenceId()).alert();
             Schedule after = signal.schedule().withEscalated(team.schedule().escalated());
             Set<String> to = new TreeSet<>();
-            for (String name : index.resolve(sample, level.names())) {
+            Set<String> names = index.resolve(sample, level.names());
+            for (String name : names) {
                 Instant elsewhere = signal.by() == null ? escalatedElsewhere(name, team) : null;
                 after = after.escalatedTo(List.of(name), elsewhere == null ? now : elsewhere);
                 if (elsewhere == null) {
@@ -571,9 +573,36 @@ public final class TeamUpdates {
                                 new RouteEvent(team.key(), RouteEvent.Kind.ESCALATED, to, detail, signal.by()));
                 details.add("escalated for " + Incident.name(sample) + ": " + detail);
                 alerts.step().escalatedForTeam(alert.id(), level.rules());
+            } else if (!names.isEmpty() && team.schedule().escalated().keySet().containsAll(names)) {
+                Instant called = Collections.min(
+                        names.stream().map(after.escalated()::get).toList());
+                after = repeatedAt(called, after, team, level);
             }
             agenda.review(alert.id());
             return team.escalated(after, now);
+        }
+
+        /**
+         * The schedule after a repetition that another route has made earlier. The next one counts from then, so that it is not late if that
+         * route stops. A row keeps its times while another of its steps is still to come.
+         */
+        private Schedule repeatedAt(Instant called, Schedule after, AffectedTeam team, EscalationPlanner.Level level) {
+            Schedule moved = after.withRows(after.rows().stream()
+                    .map(row -> !row.equals(team.schedule().row(row.key())) && onlyRepeats(row, team, level.names())
+                            ? row.done(row.doneMillis(), called)
+                            : row)
+                    .toList());
+            return level.onlyRows()
+                    ? moved
+                    : moved.with(new Schedule.Ladder(after.ladder().behind(), called));
+        }
+
+        private boolean onlyRepeats(Schedule.Row row, AffectedTeam team, List<String> names) {
+            return rows(team.route().consequenceId()).stream()
+                    .filter(target -> target.key().equals(row.key()))
+                    .flatMap(target -> target.steps().stream())
+                    .allMatch(step -> step.after().toMillis() <= row.doneMillis()
+                            && (step.every().isZero() || names.containsAll(step.to())));
         }
 
         /** Whether the step of another team stands for one's own. A lesser one may leave contact methods out, or wait for the morning. */
