@@ -87,6 +87,16 @@ public record StateHistory(List<Change> changes, Instant since, Severity worst, 
         return changes.get(changes.size() - 1);
     }
 
+    /** When it last ceased to be critical; null if it has not lately. An alert that has resolved from a state too old to be known counts as critical until then. */
+    public Instant criticalUntil() {
+        for (int i = changes.size() - 1; i >= 0; i--) {
+            if (i == 0 ? changes.get(0).severity == null : changes.get(i - 1).severity == Severity.CRITICAL) {
+                return changes.get(i).at;
+            }
+        }
+        return null;
+    }
+
     /** Whether the state became worse at an instant. */
     public boolean worsenedAt(Instant at) {
         if (changes.size() < 2 || !last().at.equals(at) || last().severity == null) {

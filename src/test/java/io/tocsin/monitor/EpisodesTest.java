@@ -359,6 +359,23 @@ class EpisodesTest extends SchedulesFixture {
                 .endsWith("server");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void teamReachesItsStepWhicheverOfItsServersIsBackFirst(boolean switchReturnsToo) {
+        start(TWO_TEAMS, "net-chat", "db-chat");
+        for (int minute = 0; minute < 15; minute += 5) {
+            put(minute, "switch", "sw1", "net", CRITICAL);
+            put(minute, "server", "n1", "db", CRITICAL);
+            put(minute + 1, "server", "n2", "db", CRITICAL);
+            put(minute + 2, "server", "n1", "db", 0);
+            put(minute + 3, "server", "n2", "db", 0);
+            put(minute + 3, "switch", "sw1", "net", switchReturnsToo ? 0 : CRITICAL);
+            fixture.restart(at(minute + 4));
+        }
+
+        assertThat(sentTo("boss", 15)).first().asString().startsWith("10 boss").endsWith("switch");
+    }
+
     @Test
     void separateFaultThatACauseHoldsBackAgainAndAgainReachesItsStep() {
         start(TWO_TEAMS, "net-chat", "db-chat");

@@ -26,7 +26,7 @@ import java.util.Set;
  * goes on from the first of these:
  *
  * <ol>
- *   <li>itself, if its critical consequence was only away for a short time;
+ *   <li>itself, if one of its critical consequences was only away for a short time;
  *   <li>the team that its consequences had under another cause;
  *   <li>a critical consequence that has escalated by itself until now.
  * </ol>
@@ -44,8 +44,7 @@ record RunningSteps(
     AffectedTeam begin(ConsequenceIndex.Team members, AffectedTeam.TeamRoute route) {
         return cause.tracking().affected().stream()
                 .filter(team -> team.awaitsReturn(now) && route.severity() == Severity.CRITICAL)
-                .filter(team -> members.consequences.stream()
-                        .anyMatch(id -> AlertKey.haveSameKey(id, team.route().consequenceId())))
+                .filter(team -> isBack(team, members))
                 .max(Comparator.comparing((AffectedTeam team) -> team.key().equals(members.key))
                         .thenComparing(AffectedTeam::interruptedAt))
                 .map(team -> team.as(members.key, route))
@@ -55,6 +54,26 @@ record RunningSteps(
                             ? afterOwnSteps(team, members)
                             : team;
                 });
+    }
+
+    /**
+     * Whether one of the consequences of an interrupted team is back. Only the one that stood for the team is stored with it, so the others
+     * are known by their history. They do not count if they bring steps from elsewhere, which are the newer ones.
+     */
+    private boolean isBack(AffectedTeam team, ConsequenceIndex.Team members) {
+        if (members.consequences.stream()
+                .anyMatch(id -> AlertKey.haveSameKey(id, team.route().consequenceId()))) {
+            return true;
+        }
+        Instant origin = StepProgress.of(team).origin();
+        return team.key().equals(members.key)
+                && members.inherited == null
+                && members.consequences.stream()
+                        .map(this::interruptedSteps)
+                        .noneMatch(own -> own != null && own.level() > 0)
+                && members.consequences.stream()
+                        .map(id -> alerts.life(id).tracking().history().criticalUntil())
+                        .anyMatch(gone -> gone != null && gone.isAfter(origin) && Episode.isWithinGap(gone, now));
     }
 
     /**
