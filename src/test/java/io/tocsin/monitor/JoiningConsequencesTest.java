@@ -98,6 +98,20 @@ class JoiningConsequencesTest extends SchedulesFixture {
         assertThat(toBoss(30)).containsExactly("2 boss ESCALATED switch", "7 boss ESCALATED switch");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rowThatHasTakenNoStepKeepsItsTimeLongAfterTheStepOfAnother(boolean teamRuns) {
+        start(
+                "labels,receivers,escalate,continue\nteam=net,net,never,\nteam=db,db,ann after 2m,yes\nteam=db,slack,boss after 30m,\n",
+                "net",
+                "db");
+        applicationFails(0, "db");
+        put(20, "switch", "sw1", "net", CRITICAL);
+        put(20, "server", teamRuns ? "other" : "n1", "db", CRITICAL);
+        itsServerFails(21, "db");
+        assertThat(toBoss(60)).containsExactly("30 boss ESCALATED switch");
+    }
+
     @Test
     void earlierAlertWithALaterStepDelaysNoStepOfTheTeam() {
         switchAffects(1, "shop");

@@ -35,7 +35,7 @@ import java.util.Set;
  *
  * <p>The names in the steps that were taken hear of the new cause, because the outbox skips what still waits for an alert that is held back.
  * If the last of these steps is more than {@link Episode#LONGEST_GAP} ago, the team starts at level 0 instead: yesterday's call about a disk
- * is no reason to wake the boss at once for today's outage.
+ * is no reason to wake the boss at once for today's outage. A row that has taken no step yet keeps its times even then.
  */
 record RunningSteps(
         AlertRegistry alerts, ConsequenceIndex index, EscalationPlanner escalations, Life cause, Instant now) {
@@ -105,12 +105,13 @@ record RunningSteps(
     }
 
     /** A team with the times that consequences have brought from another cause, if those began first. */
-    AffectedTeam withInheritedTimes(AffectedTeam team, StepProgress inherited) {
+    AffectedTeam withInheritedTimes(AffectedTeam team, StepProgress brought) {
+        StepProgress inherited = stillRunning(brought);
         boolean isEarlier = inherited != null
                 && team.ack() == null
                 && team.level() <= inherited.level()
                 && !inherited.origin().isAfter(StepProgress.of(team).origin());
-        return isEarlier && isRecent(inherited) ? inherited.applyTo(team) : team;
+        return isEarlier ? inherited.applyTo(team) : team;
     }
 
     /**
@@ -125,8 +126,8 @@ record RunningSteps(
         }
         StepProgress progress = StepProgress.of(team);
         for (String id : members.joined) {
-            StepProgress own = interruptedSteps(id);
-            if (own == null || !isRecent(own)) {
+            StepProgress own = stillRunning(interruptedSteps(id));
+            if (own == null) {
                 continue;
             }
             Episode episode = alerts.life(id).tracking().episode();
@@ -171,19 +172,22 @@ record RunningSteps(
     }
 
     private Schedule withEarlierRows(Schedule own, StepProgress inherited) {
-        return own.withRows(own.rows().stream()
-                .map(row -> {
-                    Schedule.Row earlier = inherited.schedule().row(row.key());
-                    return earlier != null
-                                    && isRecent(inherited)
-                                    && !row.waits()
-                                    && !earlier.waits()
-                                    && row.doneMillis() == Schedule.Row.NOTHING_DONE
-                                    && earlier.since().isBefore(row.since())
-                            ? new Schedule.Row(row.key(), row.names(), earlier.since(), row.doneMillis(), Set.of())
-                            : row;
-                })
-                .toList());
+        StepProgress running = stillRunning(inherited);
+        return running == null
+                ? own
+                : own.withRows(own.rows().stream()
+                        .map(row -> {
+                            Schedule.Row earlier = running.schedule().row(row.key());
+                            return earlier != null
+                                            && !row.waits()
+                                            && !earlier.waits()
+                                            && row.doneMillis() == Schedule.Row.NOTHING_DONE
+                                            && earlier.since().isBefore(row.since())
+                                    ? new Schedule.Row(
+                                            row.key(), row.names(), earlier.since(), row.doneMillis(), Set.of())
+                                    : row;
+                        })
+                        .toList());
     }
 
     private AffectedTeam afterOwnSteps(AffectedTeam team, ConsequenceIndex.Team members) {
@@ -196,7 +200,8 @@ record RunningSteps(
                 .allMatch(id -> alerts.life(id).tracking().episode().repeats());
         return members.consequences.stream()
                 .map(this::interruptedSteps)
-                .filter(steps -> steps != null && (comesAndGoes || !hasRun && isRecent(steps)))
+                .map(steps -> comesAndGoes ? steps : stillRunning(steps))
+                .filter(steps -> steps != null && (comesAndGoes || !hasRun))
                 .min(Comparator.comparing(StepProgress::origin))
                 .map(steps -> steps.applyTo(team))
                 // each release pages those names again, so they are not woken for each return of the cause too
@@ -237,6 +242,19 @@ record RunningSteps(
                         null,
                         new StepProgress(
                                 kept.level(), kept.levelSince(), kept.schedule().withEscalated(called)));
+    }
+
+    /** What goes on of some steps: all if the last one is recent, or else the rows that have taken none yet. Null if nothing does. */
+    private StepProgress stillRunning(StepProgress steps) {
+        if (steps == null || isRecent(steps)) {
+            return steps;
+        }
+        List<Schedule.Row> ahead = steps.schedule().rows().stream()
+                .filter(row -> row.doneMillis() == Schedule.Row.NOTHING_DONE && !row.waits())
+                .toList();
+        return ahead.isEmpty()
+                ? null
+                : new StepProgress(0, now, Schedule.from(now).withRows(ahead));
     }
 
     private boolean isRecent(StepProgress steps) {
