@@ -1,6 +1,7 @@
 package io.tocsin.monitor.notifications;
 
 import io.tocsin.evaluate.SessionView;
+import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.AlertPhase;
 import io.tocsin.model.ChangeKind;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -200,9 +202,21 @@ final class NotificationPipeline {
         boolean standsForOthers = !others.isEmpty()
                 || life.link().follows()
                 || life.alert().node() == null && Incident.of(life.alert()).count() > 0;
+        List<ShownAlert> named = hasChanged && !passesItsPeopleBy(life, receivers) ? others : List.of();
         return standsForOthers
-                ? life.with(state.with(state.mentions().after(receivers, hasChanged ? others : List.of(), now)))
+                ? life.with(state.with(state.mentions().after(receivers, named, now)))
                 : life.with(state);
+    }
+
+    /** Whether people know an alert, but hours or an edit now route it to the log alone. What it names there has been shown to nobody. */
+    private boolean passesItsPeopleBy(Life life, List<String> receivers) {
+        Predicate<String> isLog = RowRouting.LOG::equals;
+        return !groups.tellsCause(life)
+                && receivers.stream().allMatch(isLog)
+                && session.concluded().routes(life.alert().id()).stream().allMatch(isLog)
+                && life.tracking().escalatedTo().isEmpty()
+                && life.tracking().affected().isEmpty()
+                && !life.tracking().heard().stream().allMatch(isLog);
     }
 
     private Set<Route> groupingRoutes(Life life, Recipients recipients, Instant now) {

@@ -21,6 +21,7 @@ import io.tocsin.model.Standing;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.coverage.ResponseCoverage;
 import io.tocsin.monitor.coverage.SeveralNodes;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -49,6 +50,9 @@ final class NodeLosses {
     private static final String SILENCE = "node_silent";
     private static final Set<String> LOSSES = Set.of(FAILURE, SILENCE);
     private static final Set<String> CHECKS = Set.of("health_check_failed", "health_check_timeout");
+
+    /** The data of a server that dies may be missed this long before its checks fail. */
+    private static final Duration ONE_DEATH = Duration.ofSeconds(90);
 
     private final SessionView session;
     private final Function<String, Life> open;
@@ -172,6 +176,18 @@ final class NodeLosses {
     boolean answers(Loss loss) {
         Source source = session.sources().node(loss.node());
         return isFallingSilent(loss) || source != null && !source.heard() && !source.silent();
+    }
+
+    /** Whether a server that is dead now had only stopped reporting at an instant. */
+    boolean hasDiedSince(Instant at, Loss loss) {
+        Alert failure = loss.life().alert();
+        return failure.alertType().equals(FAILURE)
+                && failure.since().isAfter(at)
+                && alertsOf(loss.node())
+                        .map(Life::alert)
+                        .filter(alert -> alert.alertType().equals(SILENCE) && alert.firedAt() != null)
+                        .anyMatch(silent -> !silent.firedAt().isAfter(at)
+                                && silent.firedAt().plus(ONE_DEATH).isBefore(failure.since()));
     }
 
     /** A loss as a message about its outage shows it: as a server that went down, or as one that stopped reporting. */

@@ -173,12 +173,18 @@ public final class OutageResponses {
                 .collect(Collectors.toSet());
         Instant wave = asOf != null && outage.began.isAfter(asOf) ? null : outage.wave();
         return new OutageResponse(
-                id, asOf, nodes, wave, routings, matchers, shown(nodes, outage, life, named, losses, now));
+                id, asOf, nodes, wave, routings, matchers, shown(nodes, outage, life, named, losses, asOf, now));
     }
 
     /** Its servers at the severity of the whole outage, as its messages give no other, and whatever else they have named. */
     private Set<ShownAlert> shown(
-            Set<String> nodes, TrackedOutage outage, Life life, Set<ShownAlert> named, NodeLosses losses, Instant now) {
+            Set<String> nodes,
+            TrackedOutage outage,
+            Life life,
+            Set<ShownAlert> named,
+            NodeLosses losses,
+            Instant asOf,
+            Instant now) {
         Severity severity = life == null
                 ? Objects.requireNonNullElse(outage.severity, Severity.CRITICAL)
                 : life.alert().severity();
@@ -186,7 +192,12 @@ public final class OutageResponses {
         for (String node : nodes) {
             Loss loss = outage.down.contains(node) ? losses.of(node, now) : null;
             String type = outage.answering ? ResponseCoverage.SILENT : ResponseCoverage.DEAD;
-            shown.add(loss == null ? ResponseCoverage.server(type, node, severity) : losses.shownAs(loss, severity));
+            if (asOf != null && loss != null && losses.hasDiedSince(asOf, loss)) {
+                shown.add(ResponseCoverage.server(ResponseCoverage.SILENT, node, severity));
+            } else {
+                shown.add(
+                        loss == null ? ResponseCoverage.server(type, node, severity) : losses.shownAs(loss, severity));
+            }
         }
         named.stream().filter(one -> !NodeLosses.isLoss(one.type())).forEach(shown::add);
         return shown;
@@ -247,15 +258,18 @@ public final class OutageResponses {
         return silences.get().find(List.of(labels), now) != null;
     }
 
-    /** Judges anew the servers that have joined since an instant, and returns those that a response does not cover. */
+    /** Judges anew the servers that have joined or died since an instant, and returns those that a response does not cover. */
     Set<String> uncoveredSince(Instant asOf, TrackedOutage outage, Life life, NodeLosses losses, Instant now) {
         follow(outage, life, losses, now);
         Set<String> uncovered = new TreeSet<>();
         for (String node : outage.down) {
-            Loss loss = outage.hasJoinedAfter(node, asOf) ? losses.of(node, now) : null;
-            if (loss != null && cover(outage, life, loss, losses, now)) {
+            Loss loss = losses.of(node, now);
+            if (loss == null || !outage.hasJoinedAfter(node, asOf) && !losses.hasDiedSince(asOf, loss)) {
+                continue;
+            }
+            if (cover(outage, life, loss, losses, now)) {
                 joined(outage, life, loss, losses);
-            } else if (loss != null) {
+            } else {
                 uncovered.add(node);
             }
         }
