@@ -360,7 +360,13 @@ final class Manual {
             return named(alert, List.of(sets.get(alert.first.subject().endsWith("/app") ? 1 : 0)), at);
         }
         // an alert about a value on the exporter's page has the labels of its last reading
-        int read = at;
+        int read = night.all(Event.DegradedRaid.class).stream()
+                .filter(raid -> alert.type().equals("linux_raid_degraded")
+                        && raid.node().equals(alert.node())
+                        && raid.span().contains(at))
+                .mapToInt(raid -> Math.min(at, raid.leavesAt()))
+                .min()
+                .orElse(at);
         while (read > 0 && !night.reports(alert.node(), read)) {
             read = routingChanges.floor(read) - 1;
         }

@@ -145,7 +145,10 @@ public final class DuePages {
     private boolean staysTaken(String receiver, Audience route, boolean isNewTeam) {
         boolean pages = notices.kinds.pages(receiver, notices.recipients);
         if (route.team() == null) {
-            return pages && isLeftToTeams.test(life);
+            // a pager that takes over from a row is more than a backup, as the people of that row are no longer called
+            return pages
+                    && isLeftToTeams.test(life)
+                    && life.tracking().schedule().left().isEmpty();
         }
         if (isNewTeam ? pages : notices.kinds.expectsAnswer(receiver, notices.recipients)) {
             return false;

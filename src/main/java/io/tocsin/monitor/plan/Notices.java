@@ -6,6 +6,7 @@ import io.tocsin.model.LastWord;
 import io.tocsin.model.Life;
 import io.tocsin.model.Paging;
 import io.tocsin.model.Reason;
+import io.tocsin.model.Severity;
 import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.outbox.DeliveryPlan;
@@ -232,6 +233,15 @@ public final class Notices {
     boolean reminds(String receiver) {
         Notice notice = byReceiver.get(receiver);
         return notice != null && notice.occasion() == Occasion.REMINDER;
+    }
+
+    /** Whether a receiver gets the step of a team whose consequences are less severe than this. */
+    boolean escalatesForLess(String receiver, Severity severity) {
+        Notice notice = byReceiver.get(receiver);
+        return notice != null
+                && notice.asksForAnswer()
+                && notice.news().kind() == ChangeKind.ESCALATED
+                && notice.audience().severity().compareTo(severity) < 0;
     }
 
     Collection<Notice> all() {

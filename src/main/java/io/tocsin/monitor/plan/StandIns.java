@@ -28,7 +28,8 @@ import java.util.TreeSet;
  *       receivers of the same route are told why.
  *   <li>If a notification waits for a person who is no longer on call, it is withdrawn, and the person who is on call is notified
  *       when it would have been due.
- *   <li>If a reminder goes to a person who is back on call, the other contact methods follow, as they may have been withdrawn.
+ *   <li>If a reminder goes to a person who is back on call, the other contact methods follow, as they may have been withdrawn. So they do
+ *       after the step of a lesser consequence, which may leave some out.
  *   <li>If a contact method has failed, the person's later ones do not wait for it.
  * </ul>
  *
@@ -111,7 +112,8 @@ public final class StandIns {
             String detail = present + " is on call now, in place of " + before;
             if (due != null) {
                 standIn(audience, name, new News(kind(audience), detail).stating(Circumstance.standsIn(detail)), due);
-            } else if (audience.named(present).receivers().stream().anyMatch(notices::reminds)) {
+            } else if (audience.named(present).receivers().stream()
+                    .anyMatch(one -> notices.reminds(one) || notices.escalatesForLess(one, severity))) {
                 standIn(audience, name, new News(ChangeKind.FIRED, detail).stating(Circumstance.standsIn(detail)), now);
             }
         } else if (!life.tracking().isNormal()) {
