@@ -139,24 +139,30 @@ public final class GroupWording {
 
     /**
      * The mentions of an alert that still count when a further message names some alerts. A site that has recovered, fails again and is left
-     * out this time does not, as the reader may have seen only this message. Servers that return count by their waves instead.
+     * out this time does not, as the reader may have seen only this message. Neither does one that is over at present,
+     * if the message is the first for one of its receivers. Servers that return count by their waves instead.
      */
-    public Mentions stillMentioned(Life life, Collection<ShownAlert> named) {
+    public Mentions stillMentioned(Life life, Collection<ShownAlert> named, Collection<String> receivers) {
         Mentions mentions = life.tracking().group().mentions();
         if (mentions.messages().keySet().equals(Set.of(RowRouting.LOG))) {
             // nobody has read what the log got during the delay of a row
             return mentions.without((one, at) -> life.alert().node() != null && !named.contains(one));
         }
+        // a message that still waits is replaced by this one
+        boolean hasNewReader = receivers.stream()
+                .anyMatch(one -> !mentions.messages().containsKey(one)
+                        || life.tracking().paging().waiting().containsKey(one));
         return life.alert().node() == null
                 ? mentions
                 : mentions.without((one, at) -> {
                     Life present = alerts.life(new AlertKey(life.alert().cluster(), one.type(), one.subject()));
-                    return present != null
-                            && present.alert()
+                    boolean isOutdated = present == null
+                            ? hasNewReader
+                            : present.alert()
                                     .since()
                                     .truncatedTo(ChronoUnit.MICROS)
-                                    .isAfter(at)
-                            && !named.contains(one);
+                                    .isAfter(at);
+                    return isOutdated && !named.contains(one);
                 });
     }
 

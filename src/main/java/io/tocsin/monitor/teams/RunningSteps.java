@@ -131,7 +131,7 @@ record RunningSteps(
                 continue;
             }
             Episode episode = alerts.life(id).tracking().episode();
-            boolean isSeen = mayBeRestart && episode.interruption().at().isBefore(now);
+            boolean isSeen = mayBeRestart && !isJustInterrupted(id);
             // each release pages those names again, so they are not woken for each return of the cause too
             boolean pagesAtEachRelease = own.level() > 0 && comesAndGoes() && episode.repeats();
             if (!isSeen && !pagesAtEachRelease) {
@@ -146,17 +146,17 @@ record RunningSteps(
 
     /**
      * The schedule of the cause itself, in which the steps that it shares with a team count from when they began under another cause. That
-     * may also be the own route of a switch or an outage which a new cause holds back.
+     * may also be the own route of a switch or an outage which it has just begun to hold back.
      */
     Schedule scheduleOfCause(Schedule own, ConsequenceIndex.Team members) {
         Schedule schedule = members.inherited == null ? own : withEarlierRows(own, members.inherited);
-        if (!own.isAtItsStart(cause.alert().level())
-                || !cause.tracking().heard().isEmpty()) {
+        if (!own.isAtItsStart(cause.alert().level())) {
             return schedule;
         }
-        for (String id : members.consequences) {
+        boolean isNew = cause.tracking().heard().isEmpty();
+        for (String id : isNew ? members.consequences : members.joined) {
             StepProgress steps = alerts.life(id).alert().node() == null ? interruptedSteps(id) : null;
-            if (steps != null && steps.schedule().isAtItsStart(steps.level())) {
+            if (steps != null && steps.schedule().isAtItsStart(steps.level()) && (isNew || isJustInterrupted(id))) {
                 schedule = withEarlierRows(schedule, steps);
                 Instant since =
                         Objects.requireNonNullElse(steps.schedule().ladder().since(), steps.levelSince());
@@ -218,6 +218,16 @@ record RunningSteps(
     /** Whether the cause has fired soon after the last step of a team. */
     private boolean isNewsTo(AffectedTeam team) {
         return isRecent(StepProgress.of(team)) && !cause.alert().firedAt().isBefore(team.levelSince());
+    }
+
+    /** Only for a consequence that has {@link #interruptedSteps}. */
+    private boolean isJustInterrupted(String consequenceId) {
+        return !alerts.life(consequenceId)
+                .tracking()
+                .episode()
+                .interruption()
+                .at()
+                .isBefore(now);
     }
 
     /** Null if the consequence has not escalated by itself lately. */
