@@ -22,6 +22,7 @@ import io.tocsin.silence.AccountScope;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -114,10 +115,21 @@ public final class Acknowledgements {
                 && teamsOf(cause, signal.by(), source, consequenceId).isEmpty()) {
             cause = continuing(cause.alert());
         }
-        if (cause != null && !SeveralNodes.firedAfter(cause.alert(), times.given)) {
-            give(cause, signal, source, consequenceId == null ? alert.id() : consequenceId, times, now);
+        String firstId = consequenceId == null ? alert.id() : consequenceId;
+        if (cause != null
+                && !SeveralNodes.firedAfter(cause.alert(), times.given)
+                && !(source != null && knowsOnly(source, life, cause, signal.by(), firstId))) {
+            give(cause, signal, source, firstId, times, now);
         }
         return answered;
+    }
+
+    /** Whether somebody was notified of a consequence, but its cause concerns only others, and so has reused no message of theirs. */
+    private boolean knowsOnly(AnswerSource source, Life consequence, Life cause, String by, String firstId) {
+        return !Collections.disjoint(consequence.tracking().heard(), source.receivers())
+                && Collections.disjoint(cause.tracking().heard(), source.receivers())
+                && !teamResponses.isOnOwnRoute(cause, source)
+                && teamsOf(cause, by, source, firstId).isEmpty();
     }
 
     /** Has what an acknowledgement covers stored with its alert. */
@@ -139,7 +151,8 @@ public final class Acknowledgements {
             suppressor.coverageChanged(alert.id(), now);
         }
         if (alerts.life(alert.id()).alert().acknowledged()) {
-            groups.acknowledged(alert.id(), scope, shown);
+            // it does not stand for the rest of that cause's group, which only later messages have named
+            groups.acknowledged(alert.id(), scope, message == null ? times.given : message);
         }
     }
 
