@@ -195,7 +195,8 @@ final class MonitorParts {
                 alerts,
                 (node, at) -> suppressions.nodeSilencedUntil(node, at) != null,
                 new OutageResponses(suppressions::silences, index::routing, index::acksFor, several),
-                restored.interrupted());
+                restored.interrupted(),
+                startedAt);
         recoveries = new RecoveryPlanner(ofSession, settings.recovery(), view, alerts);
         notifications = new AlertNotifications(
                 alerts,

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -208,7 +209,9 @@ final class AnswersStopTheirOwn implements Invariant {
      * the first page.
      */
     static boolean isTakenWithALaterStep(Manual manual, Message call, Route route, Row.Step step) {
-        Span then = new Span(call.decidedAt(), call.decidedAt());
+        // a phone that works again shows that only by taking this very message
+        Predicate<String> isUnreachable = person -> Stream.of(call.decidedAt(), call.decidedAt() - 1)
+                .anyMatch(at -> manual.isUnreachable(person, new Span(at, at)));
         List<String> people = step.to().stream()
                 .flatMap(name -> manual.members(name).stream())
                 .toList();
@@ -217,14 +220,14 @@ final class AnswersStopTheirOwn implements Invariant {
                 .flatMap(later -> later.to().stream());
         boolean reachesNobody = route.names().stream()
                 .flatMap(name -> manual.members(name).stream())
-                .allMatch(person -> manual.isUnreachable(person, then));
+                .allMatch(isUnreachable);
         // beside a channel, the default routing applies without its escalation
         boolean hasChannel = manual.standing(call.alert(), call.decidedAt()).routes().stream()
                 .flatMap(one -> one.receivers().stream())
                 .anyMatch(name -> name.endsWith("-chat") || name.equals("noc"));
         Stream<String> defaults = hasChannel ? Stream.of("oncall", "pagerduty") : Stream.of("oncall");
         return people.contains(Installation.person(call.receiver()))
-                && people.stream().allMatch(person -> manual.isUnreachable(person, then))
+                && people.stream().allMatch(isUnreachable)
                 && Stream.concat(laterNames, reachesNobody ? defaults : Stream.empty())
                         .filter(name -> !step.to().contains(name))
                         .anyMatch(name -> manual.deliveries.attempts().stream()

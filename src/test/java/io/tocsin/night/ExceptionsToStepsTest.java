@@ -127,6 +127,22 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void stepOfAPhoneThatWorksAgainIsUsedUpOnlyForALaterOne() {
+        assertFinds(
+                KeptNights.read("step-is-used-up-as-a-phone-works-again"),
+                MISSED,
+                without(to(LEAD).and(between(1300, 1400))));
+    }
+
+    @Test
+    void incidentOfAFollowerLeavesOtherMethodsOutOnlyIfTheyWereToldQuietly() {
+        assertFinds(
+                KeptNights.read("pager-gets-a-cause-that-was-told-quietly"),
+                "a method is left out",
+                without(to("web-a-phone").and(between(1500, 1600))));
+    }
+
+    @Test
     void lastStepOfAnUnreachableRotaIsUsedUpOnlyIfTheDefaultEscalationCalls() {
         assertFinds(
                 KeptNights.read("last-step-is-used-up-for-an-unreachable-rota"),

@@ -38,6 +38,18 @@ class KeptNightsTest {
                 .containsExactlyInAnyOrderElementsOf(KeptNights.knownFaults().getOrDefault(name, List.of()));
     }
 
+    /** No judge asks for this line, as that server also pages by itself. */
+    @Test
+    void endOfAnOutageNamesAServerThatHasDiedDuringAResponse() {
+        Transcript transcript =
+                SIMULATION.play(KeptNights.read("server-that-died-during-a-response-outlasts-its-outage"));
+
+        assertThat(TranscriptText.of(transcript).lines().filter(line -> line.contains("slack: resolved nodes_down")))
+                .singleElement()
+                .asString()
+                .contains("Not back yet: n4 and site1");
+    }
+
     @Test
     void eachKnownFaultHasANightAndIsExplainedToUsers() throws IOException {
         String page = Files.readString(Path.of("docs/known-faults.md"));

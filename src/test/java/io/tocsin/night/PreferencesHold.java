@@ -186,7 +186,7 @@ final class PreferencesHold implements Invariant {
         private Stream<Violation> expect(
                 String kind, Problem problem, Message earlier, Event.ContactMethod method, Span span, int from) {
             boolean called = manual.transcript.messages.stream()
-                    .anyMatch(one -> isAbout(one, earlier.alert())
+                    .anyMatch(one -> (isAbout(one, earlier.alert()) || hasToldQuietly(one, earlier))
                             && (one.calls() || one.sent().isQuiet())
                             && one.receiver().equals(method.receiver())
                             && from <= one.at()
@@ -209,6 +209,16 @@ final class PreferencesHold implements Invariant {
                     || manual.mayShareAFault(message.alert(), alert)
                             && manual.transcript.speaker(alert, message.at()) == message.alert()
                             && manual.shown.names(message, alert);
+        }
+
+        /** A pager has no quiet messages, so it gets an incident for a follower that such a message has named to the other methods. */
+        private boolean hasToldQuietly(Message message, Message incident) {
+            History alert = incident.alert();
+            return incident.receiver().endsWith("pager")
+                    && manual.transcript.speaker(alert, incident.at()) != alert
+                    && message.sent().isQuiet()
+                    && manual.mayShareAFault(message.alert(), alert)
+                    && manual.shown.names(message, alert);
         }
 
         /** Of several possible causes, only the one at the top of the alert's chain notifies its team. */

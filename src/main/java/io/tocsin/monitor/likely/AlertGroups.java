@@ -165,7 +165,7 @@ public final class AlertGroups {
             // the end of its own acknowledgement pages, whereas a release would put it under that of its leader
             store(alone(life, true));
         } else if (!life.tracking().isNormal()) {
-            String why = present.alert().acknowledged()
+            String why = present.alert().acknowledged() || agenda.isPassedOver(life)
                     ? " was acknowledged without this alert"
                     : " no longer pages for this alert";
             release(

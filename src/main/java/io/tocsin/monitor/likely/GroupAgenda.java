@@ -37,6 +37,7 @@ public final class GroupAgenda implements AlertFollower {
     private final Set<String> fresh = new LinkedHashSet<>();
     private final Set<String> answered = new HashSet<>();
     private final Set<String> leftOut = new HashSet<>();
+    private final Set<String> passedOver = new HashSet<>();
     private final Set<String> withNewCause = new HashSet<>();
     private final Set<String> leftInIncident = new HashSet<>();
     private final Set<String> changed = new HashSet<>();
@@ -217,6 +218,17 @@ public final class GroupAgenda implements AlertFollower {
         return leftOut.add(alertId);
     }
 
+    /** Notes that the people of a follower acknowledge its leader in the step that is being built, and were not shown the follower. */
+    void passOver(String alertId) {
+        passedOver.add(alertId);
+        changed.add(alertId);
+    }
+
+    /** Whether a follower was {@linkplain #passOver passed over} in the step that is being built. */
+    boolean isPassedOver(Life life) {
+        return passedOver.contains(life.alert().id());
+    }
+
     /** Notes that an alert is about to page, although it has neither fired nor risen. */
     public void makeFresh(String alertId) {
         fresh.add(alertId);
@@ -238,6 +250,7 @@ public final class GroupAgenda implements AlertFollower {
         fresh.clear();
         answered.clear();
         leftOut.clear();
+        passedOver.clear();
         withNewCause.clear();
         leftInIncident.clear();
     }

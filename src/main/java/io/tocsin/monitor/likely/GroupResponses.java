@@ -2,6 +2,7 @@ package io.tocsin.monitor.likely;
 
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.model.Ack;
+import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
 import io.tocsin.model.LabelMatcher;
@@ -57,16 +58,44 @@ public final class GroupResponses {
         }
     }
 
-    /** A response in a message covers what that receiver was told. Any other one also covers the followers that had a message of their own. */
+    /**
+     * Lets go of the followers of a cause that are routed to teams which have just acknowledged it without being shown them.
+     *
+     * @param via the receiver in whose message that was; null for none
+     * @param until the time of the last message that the author has seen
+     */
+    public void acknowledgedByTeams(String causeId, List<AffectedTeam> teams, String via, Instant until) {
+        Set<ShownAlert> shown = shown(alerts.life(causeId), via, until);
+        agenda.dependents(causeId).stream()
+                .filter(one -> causeId.equals(one.link().leaderId())
+                        && ShownAlert.of(one.alert()).orWorse().noneMatch(shown::contains)
+                        && teams.stream()
+                                .anyMatch(team ->
+                                        routes.hasOneOf(one, team.route().names())))
+                .forEach(one -> agenda.passOver(one.alert().id()));
+    }
+
     private OutageResponse given(Life life, List<List<LabelMatcher>> matchers, Instant until) {
         Ack ack = life.alert().ack();
-        Set<ShownAlert> shown = new HashSet<>(life.tracking().group().mentions().shown(ack.via(), until));
-        if (ack.via() == null) {
+        return new OutageResponse(
+                OutageResponse.idOfAck(ack.by()),
+                until,
+                Set.of(),
+                null,
+                Set.of(),
+                matchers,
+                shown(life, ack.via(), until));
+    }
+
+    /** A response in a message covers what that receiver was told. Any other one also covers the followers that had a message of their own. */
+    private Set<ShownAlert> shown(Life life, String via, Instant until) {
+        Set<ShownAlert> shown = new HashSet<>(life.tracking().group().mentions().shown(via, until));
+        if (via == null) {
             agenda.dependents(life.alert().id()).stream()
                     .filter(GroupResponses::hadOwnMessage)
                     .forEach(one -> shown.add(ShownAlert.of(one.alert())));
         }
-        return new OutageResponse(OutageResponse.idOfAck(ack.by()), until, Set.of(), null, Set.of(), matchers, shown);
+        return shown;
     }
 
     private static boolean hadOwnMessage(Life follower) {

@@ -16,6 +16,7 @@ import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.causes.LikelyLinks;
 import io.tocsin.monitor.registry.AlertRegistry;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -142,7 +143,7 @@ public final class GroupWording {
      * out this time does not, as the reader may have seen only this message. Neither does one that is over at present,
      * if the message is the first for one of its receivers. Servers that return count by their waves instead.
      */
-    public Mentions stillMentioned(Life life, Collection<ShownAlert> named, Collection<String> receivers) {
+    public Mentions stillMentioned(Life life, Collection<ShownAlert> named, Collection<String> receivers, Instant now) {
         Mentions mentions = life.tracking().group().mentions();
         if (mentions.messages().keySet().equals(Set.of(RowRouting.LOG))) {
             // nobody has read what the log got during the delay of a row
@@ -151,7 +152,8 @@ public final class GroupWording {
         // a message that still waits is replaced by this one
         boolean hasNewReader = receivers.stream()
                 .anyMatch(one -> !mentions.messages().containsKey(one)
-                        || life.tracking().paging().waiting().containsKey(one));
+                        || Stream.ofNullable(life.tracking().paging().waiting().get(one))
+                                .anyMatch(wait -> !wait.due().isBefore(now)));
         return life.alert().node() == null
                 ? mentions
                 : mentions.without((one, at) -> {

@@ -108,6 +108,7 @@ public final class Leaders {
                         || leader.phase().mayNotify()
                                 && !leader.alert().acknowledged()
                                 && !leader.alert().escalationPaused()
+                                && !agenda.isPassedOver(life)
                                 && (!life.tracking().group().paused() || routes.includes(leader, life)));
     }
 

@@ -79,6 +79,11 @@ public final class RouteComparison {
         return !calls(life).isEmpty();
     }
 
+    /** Whether the route of an alert notifies one of some names, at once or in a step. */
+    boolean hasOneOf(Life life, Collection<String> names) {
+        return calls(life).stream().map(Call::name).anyMatch(names::contains);
+    }
+
     private List<Call> calls(Life life) {
         String id = life.alert().id();
         AlertConclusions concluded = session.concluded();

@@ -198,7 +198,7 @@ final class NotificationPipeline {
         }
         List<ShownAlert> others = new ArrayList<>(wording.named(life));
         others.addAll(several.named(life, Instant.MAX));
-        GroupState state = life.tracking().group().with(wording.stillMentioned(life, others, receivers));
+        GroupState state = life.tracking().group().with(wording.stillMentioned(life, others, receivers, now));
         boolean standsForOthers = !others.isEmpty()
                 || life.link().follows()
                 || life.alert().node() == null && Incident.of(life.alert()).count() > 0;

@@ -57,8 +57,14 @@ final class NodeLosses {
     private final SessionView session;
     private final Function<String, Life> open;
     private final BiPredicate<String, Instant> isSilenced;
+    private final Instant startedAt;
 
-    NodeLosses(SessionView session, Function<String, Life> open, BiPredicate<String, Instant> isSilenced) {
+    NodeLosses(
+            SessionView session,
+            Function<String, Life> open,
+            BiPredicate<String, Instant> isSilenced,
+            Instant startedAt) {
+        this.startedAt = startedAt;
         this.session = session;
         this.open = open;
         this.isSilenced = isSilenced;
@@ -118,7 +124,11 @@ final class NodeLosses {
                 .orElse(null);
         Source source = session.sources().node(node);
         if (fired != null) {
-            return new Loss(node, lastHeard(source, fired.alert().since()), fired, false);
+            return new Loss(
+                    node,
+                    allowingForRestart(node, lastHeard(source, fired.alert().since())),
+                    fired,
+                    false);
         }
         if (source == null || source.lastSeen() == null) {
             return null;
@@ -127,8 +137,28 @@ final class NodeLosses {
                 .filter(life -> failedChecks(life)
                         .anyMatch(check -> hasMissedTwoRounds(source, check, now) && !hasOutlived(source, life, check)))
                 .min(Life.OLDEST_FIRST)
-                .map(life -> new Loss(node, source.lastSeen(), life, true))
+                .map(life -> new Loss(node, allowingForRestart(node, source.lastSeen()), life, true))
                 .orElse(null);
+    }
+
+    /**
+     * The time at which a working node was last heard is stored only every minute, and nothing is known of it while Tocsin is down. So a
+     * node that is found lost after a start counts from that start, or from its first failed check. It would otherwise join an older outage.
+     */
+    private Instant allowingForRestart(String node, Instant lastHeard) {
+        if (!lastHeard.isBefore(startedAt)) {
+            return lastHeard;
+        }
+        List<Alert> before = alertsOf(node)
+                .map(Life::alert)
+                .filter(alert -> alert.since().isBefore(startedAt))
+                .toList();
+        if (before.stream().anyMatch(alert -> isLoss(alert.alertType()))) {
+            return lastHeard;
+        }
+        Instant firstSign =
+                before.stream().map(Alert::since).min(Instant::compareTo).orElse(startedAt);
+        return firstSign.isAfter(lastHeard) ? firstSign : lastHeard;
     }
 
     /** A node that others call failed may still be heard, and one of the configuration may never have reported. */

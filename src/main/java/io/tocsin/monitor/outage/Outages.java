@@ -100,6 +100,7 @@ public final class Outages implements AlertFollower {
      *
      * @param isSilenced whether a silence covers the failure of a node at an instant
      * @param resolved the stored alerts that a return may continue, of any type
+     * @param startedAt when the monitor was created
      */
     public Outages(
             String cluster,
@@ -107,7 +108,8 @@ public final class Outages implements AlertFollower {
             AlertRegistry alerts,
             BiPredicate<String, Instant> isSilenced,
             OutageResponses responses,
-            List<Life> resolved) {
+            List<Life> resolved,
+            Instant startedAt) {
         this.cluster = cluster;
         this.responses = responses;
         this.ended = new EndedOutages(resolved, responses::isSilenced);
@@ -115,7 +117,7 @@ public final class Outages implements AlertFollower {
         this.facts = session.outages();
         this.alerts = alerts;
         this.open = alerts::life;
-        this.losses = new NodeLosses(session.view(), open, isSilenced);
+        this.losses = new NodeLosses(session.view(), open, isSilenced, startedAt);
         this.admission = new OutageAdmission(alerts, losses, responses);
         this.review = new OutageReview(
                 session.view(), losses, open, () -> Stream.concat(single.keySet().stream(), unreachable.stream()));
@@ -240,7 +242,12 @@ public final class Outages implements AlertFollower {
         if (outage != null) {
             responses.acknowledged(outage, alertOf(outage), by, via, scope.alternatives(), losses, asOf, now);
             if (asOf.isBefore(now)) {
-                exclude(outage, responses.uncoveredSince(asOf, outage, alertOf(outage), losses, now));
+                Set<String> uncovered = responses.uncoveredSince(asOf, outage, alertOf(outage), losses, now);
+                List<String> known = uncovered.stream()
+                        .filter(node -> !outage.hasJoinedAfter(node, asOf))
+                        .toList();
+                exclude(outage, uncovered);
+                outage.stillDown.addAll(known);
             }
             outage.reviewBy(now);
             Life life = alertOf(outage);

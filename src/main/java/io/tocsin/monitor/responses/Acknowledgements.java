@@ -104,7 +104,7 @@ public final class Acknowledgements {
         if (teams.isEmpty()
                 ? answered.decision() instanceof Decision.Changed
                 : !teams.stream().allMatch(AffectedTeam::hasOwnAck)) {
-            recordCoverage(life, signal, source == null ? AccountScope.ALL : source.scope(), times, now);
+            recordCoverage(life, teams, signal, source == null ? AccountScope.ALL : source.scope(), times, now);
         }
         Life cause = continuing(alert);
         // somebody who has responded for a team is no stranger, whose response would hold for everybody
@@ -133,7 +133,13 @@ public final class Acknowledgements {
     }
 
     /** Has what an acknowledgement covers stored with its alert. */
-    private void recordCoverage(Life life, Signal.Acknowledge signal, AccountScope scope, Times times, Instant now) {
+    private void recordCoverage(
+            Life life,
+            List<AffectedTeam> teams,
+            Signal.Acknowledge signal,
+            AccountScope scope,
+            Times times,
+            Instant now) {
         Alert alert = life.alert();
         // an incident stands for its certain consequences, whichever message has named them
         String via = signal.via() == null || keepsIncidents.test(signal.via()) ? null : signal.via();
@@ -150,9 +156,12 @@ public final class Acknowledgements {
             several.acknowledged(alert.id(), signal.by(), scope, via, shown.isBefore(now) ? shown : null);
             suppressor.coverageChanged(alert.id(), now);
         }
+        // it does not stand for the rest of that cause's group, which only later messages have named
+        Instant read = message == null ? times.given : message;
         if (alerts.life(alert.id()).alert().acknowledged()) {
-            // it does not stand for the rest of that cause's group, which only later messages have named
-            groups.acknowledged(alert.id(), scope, message == null ? times.given : message);
+            groups.acknowledged(alert.id(), scope, read);
+        } else {
+            groups.acknowledgedByTeams(alert.id(), teams, signal.via(), read);
         }
     }
 

@@ -6,6 +6,7 @@ import io.tocsin.model.Incident;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.WayKind;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,9 @@ public record OutageMessage(List<Notification> needed, String continues, Map<Str
     /** In the progress of a message: it needed a retry, so the end of a cause may have overtaken it. Stored in databases. */
     private static final String RETRIED = "retried";
 
+    /** In the progress of a message, before the id of a cause: when it was planned, if it names consequences. Stored in databases. */
+    private static final String EXPLAINED = "explained ";
+
     /**
      * Decides about the notifications of one message.
      *
@@ -53,14 +57,20 @@ public record OutageMessage(List<Notification> needed, String continues, Map<Str
                 .filter(one -> !isToldWithCause(one, accepted))
                 .map(one -> accepted.showsCause(one.alert()) ? one.following(true, one.answered()) : one)
                 .toList();
+        Map<String, String> marks = new HashMap<>();
+        for (Notification one : updatesInPlace ? List.<Notification>of() : needed) {
+            if (Incident.of(one.alert()).count() > 0) {
+                marks.put(EXPLAINED + one.alertId(), one.createdAt().toString());
+            }
+        }
         if (notifications.size() == 1 && !needed.isEmpty() && begins(needed.get(0))) {
             for (String id : Incident.of(needed.get(0).alert()).continues()) {
                 if (accepted.isOpen(id)) {
-                    return new OutageMessage(needed, id, Map.of(CONTINUES, id));
+                    marks.put(CONTINUES, id);
+                    return new OutageMessage(needed, id, marks);
                 }
             }
         }
-        Map<String, String> marks = new HashMap<>();
         for (Notification one : needed) {
             String cause = Incident.of(one.alert()).continuedBy();
             if (cause != null && one.change() == ChangeKind.RESOLVED) {
@@ -135,7 +145,7 @@ public record OutageMessage(List<Notification> needed, String continues, Map<Str
                 || !accepted.updatesInPlace
                         && endsSoonAfterItsCauseFired(one)
                         && accepted.of(alert.id()).stream().noneMatch(sent -> sent.containsKey(RETRIED))
-                        && !accepted.of(alert.suppression().id()).isEmpty();
+                        && accepted.wasExplained(alert);
     }
 
     /** The progress of the notifications that the receiver has accepted, by the id of a {@link #related} alert, newest first. */
@@ -157,6 +167,14 @@ public record OutageMessage(List<Notification> needed, String continues, Map<Str
                     : of(cause).stream()
                             .filter(sent -> alert.id().equals(sent.get(CONTINUES)))
                             .findFirst();
+        }
+
+        /** Whether the receiver has had a message about the cause of an alert since that alert fired. An older one has not named it. */
+        boolean wasExplained(Alert alert) {
+            String cause = alert.suppression().id();
+            return of(cause).stream()
+                    .map(sent -> sent.get(EXPLAINED + cause))
+                    .anyMatch(at -> at != null && !Instant.parse(at).isBefore(alert.firedAt()));
         }
 
         /** Whether the receiver has had a message about an alert since a cause continued its earlier one. */

@@ -7,7 +7,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.bus.Address;
 import io.tocsin.connect.Connector;
 import io.tocsin.fake.FakeSlack;
-import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Notification;
@@ -79,11 +78,9 @@ class OutageMessagesTest {
 
     private static Notification cause(long revision, ChangeKind change, boolean continues) {
         Notification one = SampleNotifications.notification("slack", "cause", revision, change);
-        Alert alert = one.alert();
-        return continues
-                ? one.with(
-                        alert.in(Incident.of(alert).continuing(early(1, change).alertId())))
-                : one;
+        Incident naming = Incident.of(one.alert()).withConsequences(List.of("its consequence"), 0, List.of());
+        return one.with(
+                one.alert().in(continues ? naming.continuing(early(1, change).alertId()) : naming));
     }
 
     private static Notification endOfConsequence(Duration causeFiredAfter) {
@@ -148,6 +145,15 @@ class OutageMessagesTest {
         deployWebhook();
         playOutage(false, Duration.ofSeconds(20));
         assertThat(shown(slack.messages())).containsExactly("early", "cause", "end of cause");
+    }
+
+    @Test
+    void causeWhoseMessageHasNamedNoConsequenceLeavesItAnEndOfItsOwn() {
+        deployWebhook();
+        send(SampleNotifications.notification("slack", "cause", 1, ChangeKind.FIRED));
+        send(early(1, ChangeKind.FIRED));
+        send(endOfConsequence(Duration.ofSeconds(20)));
+        assertThat(shown(slack.messages())).containsExactly("cause", "early", "end of early");
     }
 
     @Test
