@@ -143,6 +143,14 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void followerNeedsNoIncidentAfterItsSilenceOnlyIfItsLeaderHasOne() {
+        assertFinds(
+                KeptNights.read("site-joins-an-incident-after-its-silence"),
+                "a separate fault is hidden",
+                without(to("pagerduty").and(between(900, 1100))));
+    }
+
+    @Test
     void lastStepOfAnUnreachableRotaIsUsedUpOnlyIfTheDefaultEscalationCalls() {
         assertFinds(
                 KeptNights.read("last-step-is-used-up-for-an-unreachable-rota"),

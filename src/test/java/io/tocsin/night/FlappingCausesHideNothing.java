@@ -122,7 +122,17 @@ final class FlappingCausesHideNothing implements Invariant {
                                         && (call.calls() || call.sent().isQuiet())
                                 || manual.mayShareAFault(call.alert(), alert)
                                         && !manual.mayCause(call.alert(), alert)
-                                        && manual.shown.names(call, alert)));
+                                        && (manual.shown.names(call, alert)
+                                                || isIncidentOfItsLeader(manual, call, alert, at))));
+    }
+
+    /** By the first promise, an open incident stands for its whole alert group. */
+    private static boolean isIncidentOfItsLeader(Manual manual, Message call, History alert, int at) {
+        return Installation.isPager(call.receiver())
+                && call.calls()
+                && manual.transcript.speaker(alert, at) == call.alert()
+                && call.alert().isOpen(at)
+                && !call.alert().at(at).acknowledged();
     }
 
     /** The first message about a consequence must not come while its cause is bad, nor for one of Prometheus in the next minute. */
