@@ -1,5 +1,6 @@
 package io.tocsin.model;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 
@@ -26,6 +27,9 @@ public record SeenSource(
     /** The labels of a check that is the heartbeat of a monitoring system. */
     public static final Map<String, Map<String, String>> HEARTBEAT =
             Map.of("heartbeat", Map.of(UnknownImpact.MONITORING_SYSTEM, "true"));
+
+    /** Every source that reported is stored this often, even if nothing else about it changed. */
+    public static final Duration STORED_EVERY = Duration.ofSeconds(60);
 
     public SeenSource {
         labels = Map.copyOf(labels);

@@ -56,9 +56,6 @@ import java.util.function.Predicate;
  * thread-safe.
  */
 public final class ClusterMonitor implements AutoCloseable {
-    /** Every source that reported is stored this often, even if nothing else about it changed. */
-    private static final Duration STORE_SOURCES_EVERY = Duration.ofSeconds(60);
-
     /** For so long after a pause, the monitor counts as short of time. A lane that stays behind repeats the pause sooner. */
     private static final Duration CATCH_UP = Duration.ofSeconds(10);
 
@@ -459,7 +456,7 @@ public final class ClusterMonitor implements AutoCloseable {
 
     private List<SeenSource> drainSources(boolean storesReports) {
         List<SeenSource> changed = session.view().sources().drainChanged();
-        if (!storesReports || now.isBefore(sourcesStoredAt.plus(STORE_SOURCES_EVERY))) {
+        if (!storesReports || now.isBefore(sourcesStoredAt.plus(SeenSource.STORED_EVERY))) {
             return changed;
         }
         Set<SeenSource> reported = new LinkedHashSet<>(changed);

@@ -139,7 +139,7 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
         assertFinds(
                 KeptNights.read("pager-gets-a-cause-that-was-told-quietly"),
                 "a method is left out",
-                without(to("web-a-phone").and(between(1500, 1600))));
+                without(to("web-a-call").and(between(1500, 1600))));
     }
 
     @Test

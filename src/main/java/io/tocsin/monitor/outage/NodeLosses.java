@@ -14,6 +14,7 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
 import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Rules;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Source;
@@ -26,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -142,8 +144,8 @@ final class NodeLosses {
     }
 
     /**
-     * The time at which a working node was last heard is stored only every minute, and nothing is known of it while Tocsin is down. So a
-     * node that is found lost after a start counts from that start, or from its first failed check. It would otherwise join an older outage.
+     * The time at which a working node was last heard is stored only every minute. So a node that is found lost after a start counts
+     * from the end of that minute, unless the start or a failed check came sooner. It would otherwise join an older outage.
      */
     private Instant allowingForRestart(String node, Instant lastHeard) {
         if (!lastHeard.isBefore(startedAt)) {
@@ -158,7 +160,8 @@ final class NodeLosses {
         }
         Instant firstSign =
                 before.stream().map(Alert::since).min(Instant::compareTo).orElse(startedAt);
-        return firstSign.isAfter(lastHeard) ? firstSign : lastHeard;
+        Instant latest = Collections.min(List.of(firstSign, lastHeard.plus(SeenSource.STORED_EVERY)));
+        return latest.isAfter(lastHeard) ? latest : lastHeard;
     }
 
     /** A node that others call failed may still be heard, and one of the configuration may never have reported. */

@@ -39,8 +39,8 @@ public record OutageMessage(List<Notification> needed, String continues, Map<Str
     /** In the progress of a message: it needed a retry, so the end of a cause may have overtaken it. Stored in databases. */
     private static final String RETRIED = "retried";
 
-    /** In the progress of a message, before the id of a cause: when it was planned, if it names consequences. Stored in databases. */
-    private static final String EXPLAINED = "explained ";
+    /** In the progress of a message that names consequences: when the first of its causes was planned. Stored in databases. */
+    private static final String EXPLAINED = "explained";
 
     /**
      * Decides about the notifications of one message.
@@ -58,11 +58,11 @@ public record OutageMessage(List<Notification> needed, String continues, Map<Str
                 .map(one -> accepted.showsCause(one.alert()) ? one.following(true, one.answered()) : one)
                 .toList();
         Map<String, String> marks = new HashMap<>();
-        for (Notification one : updatesInPlace ? List.<Notification>of() : needed) {
-            if (Incident.of(one.alert()).count() > 0) {
-                marks.put(EXPLAINED + one.alertId(), one.createdAt().toString());
-            }
-        }
+        needed.stream()
+                .filter(one -> !updatesInPlace && Incident.of(one.alert()).count() > 0)
+                .map(Notification::createdAt)
+                .min(Instant::compareTo)
+                .ifPresent(at -> marks.put(EXPLAINED, at.toString()));
         if (notifications.size() == 1 && !needed.isEmpty() && begins(needed.get(0))) {
             for (String id : Incident.of(needed.get(0).alert()).continues()) {
                 if (accepted.isOpen(id)) {
@@ -171,9 +171,8 @@ public record OutageMessage(List<Notification> needed, String continues, Map<Str
 
         /** Whether the receiver has had a message about the cause of an alert since that alert fired. An older one has not named it. */
         boolean wasExplained(Alert alert) {
-            String cause = alert.suppression().id();
-            return of(cause).stream()
-                    .map(sent -> sent.get(EXPLAINED + cause))
+            return of(alert.suppression().id()).stream()
+                    .map(sent -> sent.get(EXPLAINED))
                     .anyMatch(at -> at != null && !Instant.parse(at).isBefore(alert.firedAt()));
         }
 

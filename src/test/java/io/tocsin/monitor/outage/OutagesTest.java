@@ -400,6 +400,17 @@ class OutagesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"SCRAPED, 5", "PROBED, 5", "REPORTING, 52"})
+    void serversThatDieJustBeforeTocsinIsDownForMinutesAreOneOutage(Watched watched, int after) {
+        site.add(1, 150, watched, number -> "zone=z" + number % 3);
+        die(servers(1, 60), after);
+        site.second += 180;
+        site.restart();
+        site.run(200);
+        assertThat(onlyProblem().message()).startsWith("60 of 150 servers went down");
+    }
+
+    @ParameterizedTest
     @EnumSource
     void outageThatComesAndGoesFlapsAsOneAlert(Watched watched) {
         site.add(1, 40, watched, any -> "");
