@@ -164,6 +164,17 @@ final class NodeLosses {
         return latest.isAfter(lastHeard) ? latest : lastHeard;
     }
 
+    /**
+     * Whether Tocsin has started after an instant, and no alert shows that a node was lost by then. An alert that began before the node was
+     * last heard shows nothing, as the node has outlived it.
+     */
+    boolean mayHaveDiedUnseenAfter(Instant at, Loss loss) {
+        return startedAt.isAfter(at)
+                && alertsOf(loss.node())
+                        .map(life -> life.alert().since())
+                        .allMatch(since -> since.isAfter(at) || since.isBefore(loss.lastHeard()));
+    }
+
     /** A node that others call failed may still be heard, and one of the configuration may never have reported. */
     static Instant lastHeard(Source source, Instant otherwise) {
         return source == null || source.heard() || source.lastSeen() == null ? otherwise : source.lastSeen();

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps servers out of an outage that would notify nobody of them: one with a response that does not cover them, one that flaps, and one
- * whose cause is acknowledged or silenced.
+ * Keeps servers out of an outage that would notify nobody of them: one with a response that does not cover them, one that flaps, one
+ * whose cause is acknowledged or silenced, and one whose wave has ended before Tocsin started.
  */
 record OutageAdmission(AlertRegistry alerts, NodeLosses losses, OutageResponses responses) {
     /**
@@ -25,7 +25,13 @@ record OutageAdmission(AlertRegistry alerts, NodeLosses losses, OutageResponses 
         followResponses(outage, now);
         return !outage.stillDown.contains(loss.node())
                 && responses.cover(outage, alertOf(outage), loss, losses, now)
-                && (wasItsServer || quietSince(outage) == null);
+                && (wasItsServer || quietSince(outage) == null && !mayBeLaterThanWave(outage, loss));
+    }
+
+    /** A server that has died while Tocsin was down was last heard just before the stop, however much later it has died. */
+    private boolean mayBeLaterThanWave(TrackedOutage outage, Loss loss) {
+        Instant waveEnd = outage.waveEnd(alertOf(outage));
+        return waveEnd != null && losses.mayHaveDiedUnseenAfter(waveEnd, loss);
     }
 
     /**

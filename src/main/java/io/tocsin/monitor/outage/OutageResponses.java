@@ -4,7 +4,6 @@ import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Incident;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
 import io.tocsin.model.OutageResponse;
@@ -17,7 +16,6 @@ import io.tocsin.silence.MatcherSet;
 import io.tocsin.silence.SilenceIndex;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -240,15 +238,11 @@ public final class OutageResponses {
 
     /** A server may join as the rest of the wave, without a message, while it still answers. Its death after that wave is not the rest of it. */
     private static boolean diesUncounted(TrackedOutage outage, Life life, Loss loss) {
-        if (life == null
-                || life.alert().firedAt() == null
-                || outage.wave() == null
-                || !outage.hasJoinedAfter(loss.node(), life.alert().firedAt())) {
+        Instant waveEnd = outage.waveEnd(life);
+        if (waveEnd == null || !outage.hasJoinedAfter(loss.node(), life.alert().firedAt())) {
             return false;
         }
         Alert own = loss.life().alert();
-        Instant waveEnd =
-                Collections.max(List.of(outage.wave(), life.alert().firedAt())).plus(Incident.ONE_OUTAGE);
         return own.alertType().equals(ResponseCoverage.DEAD) && own.firedAt().isAfter(waveEnd);
     }
 

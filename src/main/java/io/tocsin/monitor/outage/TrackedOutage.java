@@ -11,6 +11,7 @@ import io.tocsin.model.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -135,6 +136,17 @@ final class TrackedOutage {
         return isOngoing() && returnExpectedUntil == null && !isBetweenWaves
                 ? began.truncatedTo(ChronoUnit.SECONDS)
                 : null;
+    }
+
+    /**
+     * Until when a further death can be the rest of its present wave; null unless that has one and has fired.
+     *
+     * @param life its open alert; null if it has none
+     */
+    Instant waveEnd(Life life) {
+        return life == null || life.alert().firedAt() == null || wave() == null
+                ? null
+                : Collections.max(List.of(wave(), life.alert().firedAt())).plus(Incident.ONE_OUTAGE);
     }
 
     /** Whether a cause that explains some of the servers that were lost together explains them as a whole. */

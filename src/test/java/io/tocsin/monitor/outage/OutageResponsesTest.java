@@ -659,6 +659,80 @@ class OutageResponsesTest {
         assertThat(site.messages("pagerduty")).containsExactly("fired node_failure s007");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "SCRAPED, acknowledged, 1",
+        "SCRAPED, silenced, 1",
+        "SCRAPED, unanswered, 1",
+        "SCRAPED, acknowledged, 8",
+        "PROBED, acknowledged, 1",
+        "PROBED, silenced, 8"
+    })
+    void serversThatDieWhileTocsinIsDownForLongAreNotTheRestOfTheWave(Watched watched, String response, int further)
+            throws Exception {
+        open(NO_ROWS, 40, watched, any -> "");
+        Alert outage = die(servers(1, 6));
+        assertThat(outage.alertType()).isEqualTo(Outage.ALERT_TYPE);
+        if (response.equals("acknowledged")) {
+            site.acknowledge(outage);
+        } else if (response.equals("silenced")) {
+            silence(outage);
+        }
+        forgetMessages(false);
+
+        site.second += 1800;
+        site.kill(servers(7, 6 + further));
+        site.restart();
+        site.run(120);
+        assertThat(site.messages("pagerduty"))
+                .filteredOn(one -> one.startsWith("fired node"))
+                .containsExactly(further == 1 ? "fired node_failure s007" : FIRED);
+
+        forgetMessages(true);
+        site.run(120);
+        assertThat(site.problems()).hasSize(2);
+        assertThat(site.messages("pagerduty")).noneMatch(one -> one.startsWith("fired"));
+    }
+
+    @Test
+    void checkThatHasFailedForLongDoesNotSayWhenItsServerHasDied() throws Exception {
+        open(NO_ROWS, 40, SCRAPED, any -> "");
+        site.failCheck("s007", "backup");
+        site.run(600);
+        site.kill(servers(1, 6));
+        site.run(56);
+        site.acknowledge(
+                site.problems().stream().filter(Outage::isAbout).findFirst().orElseThrow());
+        forgetMessages(false);
+
+        site.second += 1800;
+        site.kill(servers(7, 7));
+        site.restart();
+        site.run(120);
+        assertThat(site.messages("pagerduty")).contains("fired node_failure s007");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SCRAPED, true", "SCRAPED, false", "PROBED, true", "PROBED, false"})
+    void outageStaysOnePageWhenTocsinIsDownForLongDuringIt(Watched watched, boolean acknowledged) throws Exception {
+        open(NO_ROWS, 150, watched, any -> "");
+        Alert outage = die(servers(1, 60));
+        if (acknowledged) {
+            site.acknowledge(outage);
+        }
+        forgetMessages(false);
+
+        site.second += 1800;
+        site.restart();
+        site.run(200);
+        assertThat(site.problems())
+                .singleElement()
+                .extracting(Alert::message)
+                .asString()
+                .startsWith("60 of 150");
+        assertThat(site.messages("pagerduty")).noneMatch(one -> one.startsWith("fired"));
+    }
+
     @Test
     void flappingRackThatIsSilencedAsAWarningPagesWhenItsServersAreCriticalAgain() throws Exception {
         site = new Site(SharedRulesFixture.shipped(), NO_ROWS);

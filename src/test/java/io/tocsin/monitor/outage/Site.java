@@ -87,6 +87,9 @@ final class Site implements AutoCloseable {
 
         /** How far connections get; null while it is up. */
         String connection;
+
+        /** The name of a further check, which fails while the server works; null if it has none. */
+        String failingCheck;
     }
 
     private final Map<String, Server> servers = new LinkedHashMap<>();
@@ -156,6 +159,10 @@ final class Site implements AutoCloseable {
 
     void stopExporters(List<String> names) {
         names.forEach(name -> servers.get(name).connection = "refused");
+    }
+
+    void failCheck(String name, String check) {
+        servers.get(name).failingCheck = check;
     }
 
     void revive(List<String> names) {
@@ -246,6 +253,9 @@ final class Site implements AutoCloseable {
         }
         batch.add(new HealthCheck(
                 head, "node", up ? CheckResult.PASS : CheckResult.FAIL, 0.0, details, up ? null : "no answer"));
+        if (server.failingCheck != null && up) {
+            batch.add(new HealthCheck(head, server.failingCheck, CheckResult.FAIL, 0.0, Map.of(), "status 500"));
+        }
         if (server.watched == Watched.PROBED) {
             HealthStatus bad = server.failures < 4 ? HealthStatus.DEGRADED : HealthStatus.UNHEALTHY;
             Map<String, Object> found =
