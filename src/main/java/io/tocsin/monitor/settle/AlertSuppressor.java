@@ -26,6 +26,8 @@ import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.registry.ShownAlerts;
 import io.tocsin.silence.SilenceIndex;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -72,7 +74,12 @@ public final class AlertSuppressor implements AlertFollower {
     /** Puts silences in force, and suppresses and releases the open alerts accordingly. */
     public void useSilences(SilenceIndex other, Cause cause, Instant now) {
         suppressions.useSilences(other, now);
-        for (Life life : List.copyOf(alerts.openLives())) {
+        List<Life> open = new ArrayList<>(alerts.openLives());
+        // whether a cause may hold back an alert of Prometheus depends on what holds back that cause, so this is
+        // settled first
+        open.sort(Comparator.comparing(
+                life -> CauseLinks.isFromPrometheus(life) && life.alert().suppression() == null));
+        for (Life life : open) {
             if (suppress(life.alert().key(), cause, now)) {
                 escalator.escalate(life.alert().id(), now, false);
                 if (SeveralNodes.isAboutSeveral(life.alert())) {
