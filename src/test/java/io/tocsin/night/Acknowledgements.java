@@ -288,6 +288,7 @@ final class Acknowledgements {
         }
         return manual.mayBeOnRoute(ack.receiver(), answered, given)
                 || wasCalledByItsDefaultEscalation(ack, answered)
+                || wasCalledWhileCoveringAShift(ack, answered)
                 || manual.withConsequences(answered, given).stream()
                         .filter(other -> other.isCritical(given) && wasNamed(other, answered, given))
                         .noneMatch(other -> manual.isOn(teamRoutes(answered, other, given), ack.receiver()));
@@ -303,6 +304,16 @@ final class Acknowledgements {
                         .anyMatch(route -> route.shippedSteps()
                                 && !route.receivers().contains(one.receiver())
                                 && manual.isOn(Set.of(route), one.receiver())));
+    }
+
+    /** Such a person was paged for the alert itself, although the shift on its own route may be over by now. */
+    private boolean wasCalledWhileCoveringAShift(Acknowledgement ack, History alert) {
+        return manual.transcript.messages.stream()
+                .filter(one -> one.alert() == alert && one.calls())
+                .filter(one -> one.receiver().equals(ack.receiver())
+                        && one.at() <= ack.span().from())
+                .anyMatch(one -> manual.mayBeOnRoute(one.receiver(), alert, one.decidedAt())
+                        && !manual.isOn(manual.standing(alert, one.decidedAt()).possibleRoutes(), one.receiver()));
     }
 
     /** The second of the shipped levels does not count before a team can have reached the first. */

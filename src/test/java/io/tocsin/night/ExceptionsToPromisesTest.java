@@ -57,6 +57,17 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void whoeverCoversAShiftOfAnAffectedTeamRespondsOnlyForThatTeam() {
+        row("db", "db-chat", step("db-lead", 300, 0));
+        row("shop", "shop-oncall", step("manager", 900, 0));
+        events.add(new Event.Takeover(new Span(500, 700), "shop-oncall", "manager"));
+        die(600, END, "n1");
+        fires(650, END, "AppDown", "shop");
+        acknowledges(750, "manager-phone", 0);
+        assertFinds("a step is missed", without(to("db-lead-phone")));
+    }
+
+    @Test
     void causeOnTheSameNodeStandsForAnAlertOnlyWhereItIsHeard() {
         row("shop", "shop-chat");
         die(600, END, "n1");
