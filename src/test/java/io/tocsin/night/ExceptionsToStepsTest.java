@@ -143,6 +143,22 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void delayOfAReleasedFollowerCountsFromItsOwnPageAndNoLater() {
+        assertFinds(
+                KeptNights.read("follower-is-released-after-its-incident"),
+                "a method is left out",
+                later(90, to("db-a-call").and(about("redis_down"))));
+    }
+
+    @Test
+    void stepsCountFromTheFirstReleaseAfterASilenceAndNoLater() {
+        assertFinds(
+                KeptNights.read("cause-releases-an-alert-after-its-silence"),
+                "a returning problem misses a step",
+                later(90, to("ops-a-phone")));
+    }
+
+    @Test
     void followerNeedsNoIncidentAfterItsSilenceOnlyIfItsLeaderHasOne() {
         assertFinds(
                 KeptNights.read("site-joins-an-incident-after-its-silence"),

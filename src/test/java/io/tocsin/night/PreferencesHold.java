@@ -194,6 +194,7 @@ final class PreferencesHold implements Invariant {
             History alert = called ? null : problem.waiting(manual, earlier.alert(), span);
             if (alert == null
                     || hasPassedOn(method.person(), earlier, span)
+                    || isPagedByItselfAfter(earlier, span)
                     || !standsFor(earlier.alert(), alert, span.from())
                     || !standsFor(earlier.alert(), alert, span.until())
                     || !isOnDuty(method.person(), alert, earlier.decidedAt(), span)) {
@@ -219,6 +220,17 @@ final class PreferencesHold implements Invariant {
                     && message.sent().isQuiet()
                     && manual.mayShareAFault(message.alert(), alert)
                     && manual.shown.names(message, alert);
+        }
+
+        /** The delays for a follower that has got only an incident count from its own page, which is judged in its turn. */
+        private boolean isPagedByItselfAfter(Message incident, Span span) {
+            History alert = incident.alert();
+            return incident.receiver().endsWith("pager")
+                    && manual.transcript.speaker(alert, incident.at()) != alert
+                    && manual.transcript.messages.stream()
+                            .filter(one -> one.alert() == alert && one.calls() && span.contains(one.at()))
+                            .anyMatch(one -> one.receiver().equals(Manual.phoneOf(incident.receiver()))
+                                    && manual.transcript.speaker(alert, one.at()) == alert);
         }
 
         /** Of several possible causes, only the one at the top of the alert's chain notifies its team. */

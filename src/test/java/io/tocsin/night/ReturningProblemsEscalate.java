@@ -221,11 +221,12 @@ final class ReturningProblemsEscalate implements Invariant {
                             && one.at() <= at);
         }
 
-        /** The end of the wait for a pending cause is the first page of an alert, and not its first release. */
+        /** The end of a silence, or of the wait for a pending cause, is not the first release by a cause. */
         private static boolean hasOnlyWaited(History alert, int at) {
             return alert.revisions.stream()
                     .filter(one -> one.at() < at && one.alert().suppression() != null)
-                    .allMatch(one -> one.alert().suppression().kind() == Suppression.Kind.POSSIBLE_CONSEQUENCE);
+                    .map(one -> one.alert().suppression().kind())
+                    .noneMatch(kind -> kind == Suppression.Kind.CONSEQUENCE || kind == Suppression.Kind.FLAPPING);
         }
 
         /** Whether the problem is there, and each cause either calls for it or has been normal for long enough. */
