@@ -6,6 +6,7 @@ import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
 import io.tocsin.model.LastWord;
 import io.tocsin.model.Life;
+import io.tocsin.model.Paging;
 import io.tocsin.model.Severity;
 import io.tocsin.model.WayKind;
 import io.tocsin.store.outbox.DeliveryPlan;
@@ -161,7 +162,21 @@ public final class FollowerNotices {
                                 && other.phase().mayNotify()
                                 && !other.alert().acknowledged()
                                 && !isOnlyKnownAsTaken(other, receiver)
+                                && !comesLater(other, notice)
                                 && other.tracking().group().mentions().hasNamed(alert, receiver));
+    }
+
+    /**
+     * Whether the message about another alert waits longer than a quiet one would, as when a hand-over has passed a waiting call on. Calls
+     * and incidents have no quiet message, so they wait for that of the other alert.
+     */
+    private boolean comesLater(Life other, Notice notice) {
+        String receiver = notice.receiver();
+        Paging.Wait wait = other.tracking().paging().waiting().get(receiver);
+        return wait != null
+                && !isCall(receiver)
+                && !incidentReceivers.contains(receiver)
+                && wait.due().isAfter(notices.now.plus(notices.audiences.own().delay(receiver)));
     }
 
     /** Whether the acknowledgement of a critical alert ends, and no message about its leader or its cause says so in that moment. */
