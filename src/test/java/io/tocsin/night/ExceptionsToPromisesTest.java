@@ -92,6 +92,30 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void acknowledgedConsequenceReachesItsNewRouteWhenTheWaitAfterTheRepairIsOver() {
+        assertFinds(
+                KeptNights.read("hours-route-an-acknowledged-consequence-before-the-repair"),
+                UNTOLD,
+                later(120, to("shop-chat").and(about("haproxy_backend_down"))));
+    }
+
+    @Test
+    void expiredAcknowledgementLeavesATeamAloneOnlyIfItHasItsOwn() {
+        assertFinds(
+                KeptNights.read("team-stays-acknowledged-after-the-whole-outage-expires"),
+                NOT_SHOWN,
+                played -> played.acknowledgements.removeIf(one -> one.sight().team() != null));
+    }
+
+    @Test
+    void nextShiftNeedsNoMessageAboutAFollowerOnlyIfItsLeaderPagesThemInTime() {
+        assertFinds(
+                KeptNights.read("next-shift-reads-of-a-follower-in-its-page"),
+                "the new person is not notified",
+                later(300, to("shop-b-phone")));
+    }
+
+    @Test
     void pauseOfLessThanASecondExcusesNoLevel() {
         assertFinds(KeptNights.read("pause-ends-within-its-second"), "a step is missed", without(to("ops-a-phone")));
     }

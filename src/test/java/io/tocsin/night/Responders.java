@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Plays what people do about their messages, and notes in the transcript how long each acknowledgement is meant to last. */
 final class Responders {
@@ -123,7 +124,8 @@ final class Responders {
         }
         int until = seconds == 0 ? Span.NEVER : at + seconds;
         if (setsDuration) {
-            end(alert, receiver, until, at);
+            // the account of a team has made an acknowledgement of its own, also if it has read the same message
+            end(alert, one -> one.receiver().equals(receiver) && one.sight().team() == null, until, at);
         }
         transcript.acknowledgements.add(new Acknowledgement(new Span(at, until), alert, receiver));
     }
@@ -257,7 +259,7 @@ final class Responders {
             case CHANGE_DURATION -> acknowledge(alert, ack.receiver(), event.lasts(), true, at);
             case WITHDRAW -> {
                 if (isAccepted(new Command.Withdraw(alert.first.id(), person, null), "unack", written, at)) {
-                    end(alert, ack.receiver(), at, at);
+                    end(alert, one -> one.receiver().equals(ack.receiver()), at, at);
                 }
             }
             case PASS_ON -> {
@@ -266,7 +268,7 @@ final class Responders {
                         .get(event.choice() % installation.people().size());
                 if (isAccepted(
                         new Command.NextPerson(alert.first.id(), person, to), "escalate", written.put("to", to), at)) {
-                    end(alert, ack.receiver(), at, at);
+                    end(alert, one -> one.receiver().equals(ack.receiver()), at, at);
                     transcript.passedOn.add(new Transcript.PassedOn(at, alert, person, to));
                 } else {
                     transcript.refusedPasses.add(new Transcript.PassedOn(at, alert, person, to));
@@ -279,13 +281,13 @@ final class Responders {
      * Gives a person's acknowledgement of an alert another end. Those of other people, and of alerts that share its messages, may have
      * been the same one.
      */
-    private void end(History alert, String receiver, int until, int at) {
+    private void end(History alert, Predicate<Acknowledgement> isOfThePerson, int until, int at) {
         transcript.acknowledgements.replaceAll(one -> {
             if (!one.span().contains(at)
                     || one.alert() != alert && !(sharesMessages(alert, at) && sharesMessages(one.alert(), at))) {
                 return one;
             }
-            boolean own = one.alert() == alert && one.receiver().equals(receiver);
+            boolean own = one.alert() == alert && isOfThePerson.test(one);
             return one.ending(until, own ? until : Math.max(until, one.span().until()));
         });
     }

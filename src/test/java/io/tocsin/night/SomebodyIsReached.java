@@ -110,8 +110,20 @@ final class SomebodyIsReached implements Invariant {
                     .map(one -> Violation.unwanted("the former person is called", one));
             Stream<Violation> missed = manual.members(rota).stream()
                     .filter(one -> !one.equals(former))
-                    .flatMap(one -> expect("the new person is not notified", one, wait, tried(alert, one)));
+                    .flatMap(one -> expect(
+                            "the new person is not notified",
+                            one,
+                            wait,
+                            tried(alert, one).or(pagedByItsLeader(alert, one))));
             return Stream.concat(woken, missed);
+        }
+
+        /** A cause that follows its site does not ring. The page about that site has to name it. */
+        private Predicate<Message> pagedByItsLeader(History alert, String person) {
+            return one -> one.calls()
+                    && Installation.person(one.receiver()).equals(person)
+                    && manual.transcript.speaker(alert, one.at()) == one.alert()
+                    && manual.shown.names(one, alert);
         }
 
         private Route routeWith(History alert, String name, int at) {

@@ -123,6 +123,7 @@ final class ThreePromises implements Invariant {
                     || Exemptions.apply(manual, alert, at)
                     || Exemptions.waitsForTheNextLevel(manual, name, alert, at)
                     || isNewDuringARepairWait(name, alert, at)
+                    || staysAcknowledgedDuringARepairWait(name, alert, at)
                     || responses.mayBeSilencedWithServers(alert, at)) {
                 return null;
             }
@@ -153,6 +154,15 @@ final class ThreePromises implements Invariant {
                     .filter(page -> page.isCritical() && alert.isOpen(page.alert().endedAt) && shown.names(page, alert))
                     .anyMatch(page -> manual.moments(alert.firedAt, page.alert().endedAt).stream()
                             .noneMatch(then -> isRoutedTo(name, alert, then)));
+        }
+
+        /** Whether an alert was acknowledged with one that has just been repaired, and has been routed to a name only since that response. */
+        private boolean staysAcknowledgedDuringARepairWait(String name, History alert, int at) {
+            return isNewSinceItsAcknowledgement(name, alert, at)
+                    && manual.transcript.alerts.values().stream()
+                            .filter(cause -> Exemptions.waitsAfter(manual, cause, alert, at))
+                            .anyMatch(
+                                    cause -> cause.endedAcknowledged() && responses.mayCover(alert, cause.endedAt - 1));
         }
 
         /** Whether somebody who has been on call for a name on the route has an open page, as by a colleague or for another rota. */
