@@ -70,6 +70,11 @@ class QueriesTest {
         tocsin.skipping(600).untilAsserted(() -> assertThat(subjects(OPEN)).containsExactlyInAnyOrder(alerts));
     }
 
+    /** The log is a receiver, so it gets a change only after the commit that the API shows. */
+    private void awaitLogged(String text) {
+        await().untilAsserted(() -> assertThat(tocsin.output()).contains(text));
+    }
+
     private void awaitTargets(String text) {
         tocsin.skipping(600)
                 .untilAsserted(() -> assertThat(tocsin.run("targets").out()).contains(text));
@@ -97,7 +102,7 @@ class QueriesTest {
             PackagedJar.Result whyNot = tocsin.run("why-not", "lag", "--node", "db-1");
             assertThat(whyNot.out()).containsPattern("\\b7\\b").doesNotContain("never reported");
         });
-        assertThat(tocsin.output()).contains("query lag has not returned this series in 3 answers");
+        awaitLogged("query lag has not returned this series in 3 answers");
 
         server.answer("lag", vector());
         awaitOpen("query_empty default{query=lag}");
@@ -167,7 +172,7 @@ class QueriesTest {
 
         reload("collect: {}\n");
         awaitOpen();
-        assertThat(tocsin.output()).contains("query lag was removed");
+        awaitLogged("query lag was removed");
     }
 
     @Test
