@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * What an acknowledgement or a silence was given for, if its alert stands for others, as an outage does. Those change while a response
@@ -93,5 +94,15 @@ public record OutageResponse(
         Set<ShownAlert> more = new HashSet<>(shown);
         more.add(alert);
         return new OutageResponse(id, asOf, nodes, wave, routings, matchers, more);
+    }
+
+    /** The same, for which the alerts that meet a condition no longer count as shown. */
+    public OutageResponse without(Predicate<ShownAlert> outdated) {
+        if (shown == null || shown.stream().noneMatch(outdated)) {
+            return this;
+        }
+        Set<ShownAlert> rest = new HashSet<>(shown);
+        rest.removeIf(outdated);
+        return new OutageResponse(id, asOf, nodes, wave, routings, matchers, rest);
     }
 }

@@ -137,7 +137,7 @@ final class ThreePromises implements Invariant {
                             || hasIncidentOfACause(inbox, alert, at))
                     && responses.mayCover(alert, at)
                     && inbox.stream().noneMatch(one -> alerts.contains(one.alert()));
-            if (!isTaken && isResolvedTheLastWord(inbox, alerts, at)) {
+            if (!isTaken && isResolvedTheLastWord(inbox, alerts, at) || hasReturnedUnnoticed(inbox, alert, at)) {
                 return LAST_WORD;
             }
             if (responses.mayCover(alert, at) || wasPagedBeforeTheShift(name, alert, at)) {
@@ -305,6 +305,19 @@ final class ThreePromises implements Invariant {
                             .allMatch(message -> ends(message, at)
                                     .anyMatch(end -> Installation.isPager(end.receiver())
                                             || alerts.stream().noneMatch(end::saysStillFails)));
+        }
+
+        /** Whether a response to its group covers an alert, while the last message about that problem is the end of the alert before it. */
+        private boolean hasReturnedUnnoticed(List<Message> inbox, History alert, int at) {
+            return alert.at(alert.firedAt).acknowledged()
+                    && alert.at(at).acknowledged()
+                    && alert.at(at).suppression() == null
+                    && inbox.stream()
+                            .filter(one -> one.alert().hasKeyOf(alert) && one.alert() != alert)
+                            .flatMap(one -> ends(one, at))
+                            .filter(end -> end.alert().hasKeyOf(alert))
+                            .anyMatch(end -> inbox.stream()
+                                    .noneMatch(later -> later.at() >= end.at() && shown.names(later, alert)));
         }
 
         /** The resolution of a message, or of a cause that has reused it. */

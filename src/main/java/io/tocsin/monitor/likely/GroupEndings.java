@@ -1,6 +1,7 @@
 package io.tocsin.monitor.likely;
 
 import io.tocsin.evaluate.SessionView;
+import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
@@ -11,7 +12,9 @@ import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
+import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Suppression;
+import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.causes.LikelyLinks;
 import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.registry.AlertFollower;
@@ -22,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +48,46 @@ public final class GroupEndings implements AlertFollower {
 
     @Override
     public Life ending(Life life, Instant now) {
+        if (isEndTold(life)) {
+            uncover(life);
+        }
         return namingWhatFails(tellingOnlyIfLast(life));
+    }
+
+    /** A follower that has only been named in the messages of others ends without a word. */
+    private static boolean isEndTold(Life life) {
+        return life.link().follows()
+                ? GroupResponses.hadOwnMessage(life)
+                : life.tracking().heard().stream().anyMatch(one -> !one.equals(RowRouting.LOG));
+    }
+
+    /**
+     * Whoever reads that the shop is back is no longer working on it. If a response to Redis still covered its return, that resolution would
+     * stay their last word about it, so the return counts as something that they were not shown.
+     */
+    private void uncover(Life ended) {
+        Predicate<ShownAlert> isIt = one -> one.type().equals(ended.alert().alertType())
+                && one.subject().equals(ended.alert().subject());
+        List<Life> related = Stream.of(
+                        Stream.of(ended.link().causeId(), ended.link().leaderId())
+                                .map(alerts::life)
+                                .filter(Objects::nonNull),
+                        links.causes(ended).stream()
+                                .map(cause ->
+                                        CauseChain.from(cause, alerts::life).top()),
+                        agenda.dependents(ended.alert().id()).stream())
+                .flatMap(some -> some)
+                .distinct()
+                .toList();
+        for (Life other : related) {
+            GroupState before = other.tracking().group();
+            GroupState after = before.with(before.mentions().without((one, at) -> isIt.test(one)))
+                    .answered(
+                            before.response() == null ? null : before.response().without(isIt), before.cover());
+            if (!after.equals(before)) {
+                alerts.replaceAndStore(other.with(after));
+            }
+        }
     }
 
     /** Of 300 sites that come back, one tells the end: the first that resolves while no other still fails. */

@@ -98,7 +98,8 @@ public final class GroupResponses {
         return shown;
     }
 
-    private static boolean hadOwnMessage(Life follower) {
+    /** Whether somebody has had a message about an alert of a group itself, at its present severity. */
+    static boolean hadOwnMessage(Life follower) {
         Instant since = follower.severeSince().truncatedTo(ChronoUnit.MICROS);
         return follower.tracking().group().mentions().messages().entrySet().stream()
                 .anyMatch(one ->
@@ -166,7 +167,8 @@ public final class GroupResponses {
         OutageResponse response = answered.tracking().group().response();
         // a button stands for its own messages, and any other response also for those about this alert
         boolean isButton = ack.via() != null && !WayKind.of(ack.via()).equals(Optional.of(WayKind.SMS));
-        OutageResponse own = isButton ? response : given(after, response.matchers(), response.asOf());
+        OutageResponse own =
+                isButton ? response : given(after, response.matchers(), response.asOf());
         GroupState.Cover cover = coverOf(life, answered, cause != null);
 
         alerts.replaceAndStore(
