@@ -15,6 +15,7 @@ import io.tocsin.model.Rules;
 import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.causes.LikelyLinks;
+import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.registry.AlertRegistry;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -140,8 +141,8 @@ public final class GroupWording {
 
     /**
      * The mentions of an alert that still count when a further message names some alerts. A site that has recovered, fails again and is left
-     * out this time does not, as the reader may have seen only this message. Neither does one that is over at present,
-     * if the message is the first for one of its receivers. Servers that return count by their waves instead.
+     * out this time does not, as the reader may have seen only this message. Neither does one that is over or held back at
+     * present, if the message is the first for one of its receivers. Servers that return count by their waves instead.
      */
     public Mentions stillMentioned(Life life, Collection<ShownAlert> named, Collection<String> receivers, Instant now) {
         Mentions mentions = life.tracking().group().mentions();
@@ -154,18 +155,27 @@ public final class GroupWording {
                 .anyMatch(one -> !mentions.messages().containsKey(one)
                         || Stream.ofNullable(life.tracking().paging().waiting().get(one))
                                 .anyMatch(wait -> !wait.due().isBefore(now)));
-        return life.alert().node() == null
-                ? mentions
-                : mentions.without((one, at) -> {
-                    Life present = alerts.life(new AlertKey(life.alert().cluster(), one.type(), one.subject()));
-                    boolean isOutdated = present == null
-                            ? hasNewReader
-                            : present.alert()
-                                    .since()
-                                    .truncatedTo(ChronoUnit.MICROS)
-                                    .isAfter(at);
-                    return isOutdated && !named.contains(one);
-                });
+        boolean hasWaves = life.alert().node() == null;
+        if (hasWaves && !hasNewReader) {
+            return mentions;
+        }
+        Set<ShownAlert> again = Set.copyOf(named);
+        return mentions.without((one, at) -> {
+            Life present = alerts.life(new AlertKey(life.alert().cluster(), one.type(), one.subject()));
+            boolean isOutdated = present == null
+                    ? hasNewReader && !hasWaves
+                    : hasNewReader && isHeldBack(present)
+                            || !hasWaves
+                                    && present.alert()
+                                            .since()
+                                            .truncatedTo(ChronoUnit.MICROS)
+                                            .isAfter(at);
+            return isOutdated && !again.contains(one);
+        });
+    }
+
+    private static boolean isHeldBack(Life life) {
+        return life.alert().suppression() != null && !SeveralNodes.isLoss(life.alert());
     }
 
     /**
