@@ -71,11 +71,12 @@ final class SharedCauses {
         if (unansweredPages(cause, teams, now).anyMatch(at -> !at.isAfter(now))) {
             return Turn.TEAM;
         }
-        // what recovers with the cause has not been taken over by anybody, and escalates on if it returns
+        // what comes and goes with the cause has not been taken over by anybody, even if it returns a little later
+        boolean mayReturn =
+                ofCause.tracking().isNormal() || ofCause.tracking().history().flaps();
         boolean takenOver = teams.values().stream().anyMatch(team -> hasTakenOver(team, ofCause))
                 && withoutTeam(cause, teams)
-                        .noneMatch(one ->
-                                ofCause.tracking().isNormal() || !one.tracking().isNormal());
+                        .noneMatch(one -> mayReturn || !one.tracking().isNormal());
         return takenOver ? Turn.NOBODY : Turn.OWN_ROUTE;
     }
 
