@@ -128,7 +128,7 @@ public final class SeveralNodes implements AlertFollower {
         boolean isAnswered =
                 !responseIds(cause, teamAcks.apply(cause, life).stream(), now).isEmpty();
         return (isAnswered
-                        || isInWave(alert, cause)
+                        || isInEachWave(alert, cause)
                         || isSilenced(cause.alert())
                         || isHeldBy(alert, cause) && wasCounted(life, cause))
                 && severalAbove(cause).allMatch(one -> isCoveredByAllResponses(life, one, cause, now));
@@ -153,6 +153,14 @@ public final class SeveralNodes implements AlertFollower {
     public static boolean isLoss(Alert alert) {
         return alert.alertType().equals(ResponseCoverage.DEAD)
                 || alert.alertType().equals(ResponseCoverage.SILENT);
+    }
+
+    /** A switch that an outage takes in has no page of its own, so its five minutes must not be added to those of the outage. */
+    private boolean isInEachWave(Alert alert, Life cause) {
+        return isInWave(alert, cause)
+                && severalAbove(cause)
+                        .filter(one -> Outage.isAbout(one.alert()))
+                        .allMatch(one -> isInWave(alert, one));
     }
 
     private static boolean isInWave(Alert alert, Life cause) {
