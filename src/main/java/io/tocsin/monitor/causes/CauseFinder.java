@@ -160,6 +160,7 @@ public final class CauseFinder {
             Life cause = link.getValue().notifiesAffected() ? null : open.apply(link.getKey());
             return cause != null
                     && cause.phase().mayStandForOthers()
+                    && !flapping.hasRecovered(cause)
                     && outranks(cause.alert(), alert, link.getValue());
         });
     }

@@ -64,7 +64,7 @@ public final class FlappingCauses {
      * findings are asked, because the reading that brings a consequence back may bring the cause back too, and the consequence may be
      * looked at first.
      */
-    private boolean hasRecovered(Life life) {
+    boolean hasRecovered(Life life) {
         return life.tracking().history().flapsAndIsClear() && (!isReturning(life) || isUnannounced(life));
     }
 
