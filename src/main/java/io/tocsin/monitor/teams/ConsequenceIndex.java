@@ -192,9 +192,11 @@ public final class ConsequenceIndex {
             if (before != null && before.team != null && before.team != team) {
                 leave(id, before, causes);
                 if (team != null && team.key.equals(before.team.key)) {
-                    passStepsOn(before, team, step);
+                    passStepsOn(before.causeId, before.team.stored, before.team.inherited, team, step);
                     causes.add(after.causeId);
                 }
+            } else if (before == null && team != null) {
+                passStoredStepsOn(id, after, step);
             }
             if (team != null) {
                 team.consequences.add(id);
@@ -218,11 +220,28 @@ public final class ConsequenceIndex {
         return episode != null && episode.interruption() != null;
     }
 
-    private static void passStepsOn(Place from, Team to, StepBuilder step) {
-        AffectedTeam former = from.team.stored;
+    /** A cause may take another one in with the first step after a restart, before the consequences of that one were sorted in. */
+    private void passStoredStepsOn(String id, Place place, StepBuilder step) {
+        Life cause = directCause(open.apply(id));
+        for (int links = 0; links < LONGEST_CHAIN && !cause.alert().id().equals(place.causeId); links++) {
+            for (AffectedTeam former : cause.tracking().affected()) {
+                if (former.key().equals(place.team.key)) {
+                    passStepsOn(cause.alert().id(), former, null, place.team, step);
+                }
+            }
+            cause = directCause(cause);
+        }
+    }
+
+    /**
+     * @param former the team as it is stored with its former cause; null if it is not
+     * @param inherited the steps that it had yet to take on there; null for none
+     */
+    private static void passStepsOn(
+            String causeId, AffectedTeam former, StepProgress inherited, Team to, StepBuilder step) {
         StepProgress steps = former != null && former.waitsForAnswer()
-                ? step.asNotified(from.causeId, former.key(), StepProgress.of(former))
-                : from.team.inherited;
+                ? step.asNotified(causeId, former.key(), StepProgress.of(former))
+                : inherited;
         if (steps != null && (to.inherited == null || steps.origin().isBefore(to.inherited.origin()))) {
             to.inherited = steps;
         }
