@@ -236,10 +236,15 @@ public final class OutageResponses {
         return !pagesAgain && (diesUncounted(outage, life, loss) || !cover(outage, life, loss, losses, now));
     }
 
-    /** A server may join as the rest of the wave, without a message, while it still answers. Its death after that wave is not the rest of it. */
+    /**
+     * A server may join as the rest of the wave, without a message, while it still answers. Its death after that wave is not the rest of it.
+     * The same holds while a wider cause pages in place of the outage, as the messages about that cause may not have counted the server.
+     */
     private static boolean diesUncounted(TrackedOutage outage, Life life, Loss loss) {
         Instant waveEnd = outage.waveEnd(life);
-        if (waveEnd == null || !outage.hasJoinedAfter(loss.node(), life.alert().firedAt())) {
+        if (waveEnd == null
+                || outage.cause == null
+                        && !outage.hasJoinedAfter(loss.node(), life.alert().firedAt())) {
             return false;
         }
         Alert own = loss.life().alert();
