@@ -36,6 +36,16 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void onlyAWarningIsPassedOnWithoutAWordToTheTeam() {
+        row("db", "db-chat db-oncall");
+        events.add(new Event.DeadMethod(new Span(0, END), "db-a-phone"));
+        die(600, END, "n1");
+        assertFinds(
+                "the team is not told why",
+                without(to("db-chat").and(one -> one.sent().detail().contains("cannot be reached"))));
+    }
+
+    @Test
     void stepWaitsOnlyForTheDelayOfItsRow() {
         rows.add(new Row(
                 Match.of("team", "db"),

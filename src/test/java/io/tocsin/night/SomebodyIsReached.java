@@ -60,7 +60,8 @@ final class SomebodyIsReached implements Invariant {
                     && route.shippedSteps()
                     && !route.receivers().contains(name);
             Stream<Violation> told = route.receivers().stream()
-                    .filter(one -> !ofCause)
+                    // a warning goes to the next person without a word to the team
+                    .filter(one -> !ofCause && refusal.isCritical())
                     .filter(one -> one.endsWith("chat") || one.equals("slack"))
                     .flatMap(chat -> expect(
                             "the team is not told why",
