@@ -34,7 +34,7 @@ const FREEZE_MS = 4_000;
 const GROUPINGS = [['', 'None'], ['cluster', 'Cluster'], ['node', 'Node'], ['type', 'Type']];
 
 /** The list as last computed, and the key of the data that it was computed from. */
-let list = { key: '', filterKey: '', layoutKey: '', ids: [], items: [], found: [], hidden: 0 };
+let list = { key: '', filterKey: '', layoutKey: '', complete: false, ids: [], items: [], found: [], hidden: 0 };
 let frozenUntil = 0;
 /** Whether the page has its form for no open problem, in which one line replaces the counts. It keeps its form while it is frozen. */
 let quiet = false;
@@ -127,7 +127,8 @@ function currentList(filter) {
   // no command may reach a selected alert that a new filter hides
   if (filterKey !== list.filterKey) clearSelection();
   const layoutKey = `${filterKey} ${filter.group} ${window.innerWidth} ${unfolded.size}`;
-  const frozen = (frozenUntil > Date.now() || isScrolledAway()) && list.layoutKey === layoutKey && live.complete;
+  // a list from before the end of a load lacks alerts that are not new, and may be empty
+  const frozen = (frozenUntil > Date.now() || isScrolledAway()) && list.layoutKey === layoutKey && list.complete && live.complete;
   const mine = filter.mine ? myAlerts() : null;
   const key = `${layoutKey} ${live.version} ${frozen} ${mine?.version}`;
   if (key !== list.key) {
@@ -136,7 +137,7 @@ function currentList(filter) {
     const ids = frozen ? list.ids : causes;
     const items = frozen ? list.items.filter((item) => item.heading || findAlert(item.key)) : groupProblems(found, filter.group).flatMap(groupItems);
     const shown = new Set(ids);
-    list = { key, filterKey, layoutKey, frozen, ids, items, found, hidden: causes.filter((id) => !shown.has(id)).length };
+    list = { key, filterKey, layoutKey, complete: live.complete, frozen, ids, items, found, hidden: causes.filter((id) => !shown.has(id)).length };
   }
   return list;
 }

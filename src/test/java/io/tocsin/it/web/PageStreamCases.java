@@ -456,6 +456,31 @@ class PageStreamCases {
         }
     }
 
+    /** The list stands still under the pointer, and the alerts of the lowest severity arrive last. */
+    @Test
+    void alertsThatLoadUnderThePointerAreListedAtOnce() {
+        try (FakeAppliance tocsin = FakeIncidents.tell(new FakeAppliance().start(0))) {
+            tocsin.accounts();
+            try (Browser.Tab tab = Browser.open(tocsin.url(), Browser.Look.WIDE, null)) {
+                Page page = tab.page();
+                List<Route> held = new ArrayList<>();
+                page.route(Pattern.compile("/api/v1/alerts\\?state=.*severity=info"), held::add);
+                page.locator("[name=user]").fill("ann");
+                page.locator("[name=password]").fill("secret");
+                page.keyboard().press("Enter");
+                page.waitForCondition(() -> !held.isEmpty());
+                Browser.stopClock(page);
+                page.locator("virtual-list .item[data-key='c90a71d2e0b8-1']").hover();
+
+                held.forEach(Route::resume);
+
+                assertThat(page.locator("virtual-list .item[data-key='f77e90aa3c05-1']"))
+                        .isAttached();
+                assertThat(page.locator(".new-alerts")).hasCount(0);
+            }
+        }
+    }
+
     private static void logIn(Page page, String user) {
         page.locator("[name=user]").fill(user);
         page.locator("[name=password]").fill("secret");
