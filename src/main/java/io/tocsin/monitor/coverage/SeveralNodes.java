@@ -110,10 +110,7 @@ public final class SeveralNodes implements AlertFollower {
     public boolean mayHide(Life cause, Life life, Instant now) {
         Alert alert = life.alert();
         if (Outage.isAbout(alert) && isPlace(cause.alert())) {
-            return severalAbove(cause)
-                    .filter(one -> !one.tracking().responses().isEmpty())
-                    .allMatch(one ->
-                            criticalLosses(alert).allMatch(loss -> isCoveredByAllResponses(loss, one, life, now)));
+            return severalAbove(cause).allMatch(one -> mayHideOutage(one, life, now));
         }
         boolean isLoss = isLoss(alert);
         boolean isJudgedHere = Outage.isAbout(cause.alert())
@@ -132,6 +129,14 @@ public final class SeveralNodes implements AlertFollower {
                         || isSilenced(cause.alert())
                         || isHeldBy(alert, cause) && wasCounted(life, cause))
                 && severalAbove(cause).allMatch(one -> isCoveredByAllResponses(life, one, cause, now));
+    }
+
+    /** A second wave is a second outage, also where its switch has explained it and is itself held back by the first one. */
+    private boolean mayHideOutage(Life above, Life outage, Instant now) {
+        if (!above.tracking().responses().isEmpty()) {
+            return criticalLosses(outage.alert()).allMatch(loss -> isCoveredByAllResponses(loss, above, outage, now));
+        }
+        return isPlace(above.alert()) || isInWave(outage.alert(), above);
     }
 
     /** A cause and the alerts about several nodes above it. A rack may itself be held back by an outage to which somebody has responded. */
@@ -164,7 +169,7 @@ public final class SeveralNodes implements AlertFollower {
     }
 
     private static boolean isInWave(Alert alert, Life cause) {
-        return !alert.since().isAfter(waveEnd(cause));
+        return cause.alert().firedAt() == null || !alert.since().isAfter(waveEnd(cause));
     }
 
     /** @param direct the alert that would hold it back, which is the answered one or lies below that */

@@ -1,0 +1,102 @@
+# no judge finds it: the shop hears that its servers are silent, but never that they are dead
+seed: 1
+installation:
+  teams: [db, shop, web]
+  nodes:
+  - {name: n1, team: web, env: prod, place: sw1}
+  - {name: n2, team: web, env: prod, place: sw1}
+  - {name: n3, team: web, env: prod, place: sw1}
+  - {name: n4, team: web, env: prod, place: sw1}
+  - {name: n5, team: web, env: prod, place: sw1}
+  - {name: n6, team: web, env: prod, place: sw1}
+  - {name: n7, team: web, env: prod, place: sw1}
+  - {name: n8, team: web, env: prod, place: sw1}
+  - {name: n9, team: web, env: prod, place: sw1}
+  - {name: n10, team: web, env: prod, place: sw1}
+  - {name: n11, team: web, env: prod, place: sw1}
+  - {name: n12, team: web, env: prod, place: sw1}
+  - {name: n13, team: web, env: prod, place: sw1}
+  - {name: n14, team: web, env: prod, place: sw1}
+  - {name: n15, team: web, env: prod, place: sw1}
+  - {name: n16, team: web, env: prod, place: sw1}
+  - {name: n17, team: web, env: prod, place: sw1}
+  - {name: n18, team: shop, env: prod, place: sw1}
+  - {name: n19, team: shop, env: prod, place: sw1}
+  - {name: n20, team: shop, env: prod, place: sw1}
+  - {name: n50, team: db, env: prod, place: qn50}
+  - {name: n51, team: db, env: prod, place: qn51}
+  - {name: n52, team: db, env: prod, place: qn52}
+  - {name: n53, team: db, env: prod, place: qn53}
+  - {name: n54, team: db, env: prod, place: qn54}
+  - {name: n55, team: db, env: prod, place: qn55}
+  - {name: n56, team: db, env: prod, place: qn56}
+  - {name: n57, team: db, env: prod, place: qn57}
+  - {name: n58, team: db, env: prod, place: qn58}
+  - {name: n59, team: db, env: prod, place: qn59}
+  - {name: n60, team: db, env: prod, place: qn60}
+  - {name: n61, team: db, env: prod, place: qn61}
+  - {name: n62, team: db, env: prod, place: qn62}
+  - {name: n63, team: db, env: prod, place: qn63}
+  - {name: n64, team: db, env: prod, place: qn64}
+  - {name: n65, team: db, env: prod, place: qn65}
+  - {name: n66, team: db, env: prod, place: qn66}
+  - {name: n67, team: db, env: prod, place: qn67}
+  - {name: n68, team: db, env: prod, place: qn68}
+  - {name: n69, team: db, env: prod, place: qn69}
+  - {name: n70, team: db, env: prod, place: qn70}
+  - {name: n71, team: db, env: prod, place: qn71}
+  - {name: n72, team: db, env: prod, place: qn72}
+  - {name: n73, team: db, env: prod, place: qn73}
+  - {name: n74, team: db, env: prod, place: qn74}
+  - {name: n75, team: db, env: prod, place: qn75}
+  - {name: n76, team: db, env: prod, place: qn76}
+  - {name: n77, team: db, env: prod, place: qn77}
+  - {name: n78, team: db, env: prod, place: qn78}
+  - {name: n79, team: db, env: prod, place: qn79}
+  quorum: []
+  rows:
+  - {labels: [{label: team, values: [web]}], receivers: [web-chat, web-pager], steps: [{to: [web-oncall], after: 300}, {to: [web-lead], after: 900}], groupWait: 30, groupBy: "", unless: []}
+  - {labels: [{label: team, values: [shop]}], receivers: [shop-chat, shop-pager], steps: [{to: [shop-oncall], after: 300}, {to: [shop-lead], after: 900}], groupWait: 30, groupBy: "", unless: []}
+  windows: []
+  handover: 6000
+events:
+- LostExporter: {span: 03:10:00-04:00:00, node: n1}
+- LostExporter: {span: 03:10:00-04:00:00, node: n2}
+- LostExporter: {span: 03:10:00-04:00:00, node: n3}
+- LostExporter: {span: 03:10:00-04:00:00, node: n4}
+- LostExporter: {span: 03:10:00-04:00:00, node: n5}
+- LostExporter: {span: 03:10:00-04:00:00, node: n6}
+- LostExporter: {span: 03:11:00-04:00:00, node: n7}
+- LostExporter: {span: 03:11:00-04:00:00, node: n8}
+- LostExporter: {span: 03:11:00-04:00:00, node: n9}
+- LostExporter: {span: 03:11:00-04:00:00, node: n10}
+- LostExporter: {span: 03:11:00-04:00:00, node: n11}
+- LostExporter: {span: 03:11:00-04:00:00, node: n12}
+- LostExporter: {span: 03:11:00-04:00:00, node: n13}
+- LostExporter: {span: 03:11:00-04:00:00, node: n14}
+- LostExporter: {span: 03:11:00-04:00:00, node: n15}
+- LostExporter: {span: 03:11:00-04:00:00, node: n16}
+- LostExporter: {span: 03:11:00-04:00:00, node: n17}
+- LostExporter: {span: 03:11:00-04:00:00, node: n18}
+- LostExporter: {span: 03:11:00-04:00:00, node: n19}
+- LostExporter: {span: 03:11:00-04:00:00, node: n20}
+- Outage: {span: 03:20:00-04:00:00, nodes: [n1]}
+- Outage: {span: 03:20:40-04:00:00, nodes: [n2]}
+- Outage: {span: 03:21:20-04:00:00, nodes: [n3]}
+- Outage: {span: 03:22:00-04:00:00, nodes: [n4]}
+- Outage: {span: 03:22:40-04:00:00, nodes: [n5]}
+- Outage: {span: 03:23:20-04:00:00, nodes: [n6]}
+- Outage: {span: 03:24:00-04:00:00, nodes: [n7]}
+- Outage: {span: 03:24:40-04:00:00, nodes: [n8]}
+- Outage: {span: 03:25:20-04:00:00, nodes: [n9]}
+- Outage: {span: 03:26:00-04:00:00, nodes: [n10]}
+- Outage: {span: 03:26:40-04:00:00, nodes: [n11]}
+- Outage: {span: 03:27:20-04:00:00, nodes: [n12]}
+- Outage: {span: 03:28:00-04:00:00, nodes: [n13]}
+- Outage: {span: 03:28:40-04:00:00, nodes: [n14]}
+- Outage: {span: 03:29:20-04:00:00, nodes: [n15]}
+- Outage: {span: 03:30:00-04:00:00, nodes: [n16]}
+- Outage: {span: 03:30:40-04:00:00, nodes: [n17]}
+- Outage: {span: 03:31:20-04:00:00, nodes: [n18]}
+- Outage: {span: 03:32:00-04:00:00, nodes: [n19]}
+- Outage: {span: 03:32:40-04:00:00, nodes: [n20]}
