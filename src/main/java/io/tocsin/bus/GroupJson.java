@@ -58,7 +58,7 @@ final class GroupJson {
         new TreeMap<>(state.mentions().messages()).forEach((receiver, at) -> messages.put(receiver, Times.text(at)));
         List<JsonObject> named = state.mentions().named().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey(OutageResponseJson.BY_NAME))
-                .map(one -> OutageResponseJson.json(one.getKey()).put("at", Times.text(one.getValue())))
+                .map(one -> mention(one.getKey(), state.mentions()))
                 .toList();
         JsonObject json = JsonObject.of(
                         "messages", messages, "named", named, "paused", state.paused(), "overdue", state.overdue())
@@ -90,18 +90,43 @@ final class GroupJson {
         tracking.put(STATE, json);
     }
 
+    private static JsonObject mention(ShownAlert alert, Mentions mentions) {
+        JsonObject json = OutageResponseJson.json(alert)
+                .put("at", Times.text(mentions.named().get(alert)));
+        if (mentions.later().containsKey(alert)) {
+            JsonObject later = new JsonObject();
+            new TreeMap<>(mentions.later().get(alert))
+                    .forEach(
+                            (receiver, at) -> later.put(receiver, at.equals(Mentions.NOT_YET) ? null : Times.text(at)));
+            json.put("later", later);
+        }
+        return json;
+    }
+
+    /** The times of an object by receiver, in which null stands for {@link Mentions#NOT_YET}. */
+    private static Map<String, Instant> times(Object json) {
+        Map<String, Instant> times = new HashMap<>();
+        ((Map<?, ?>) json)
+                .forEach((receiver, at) ->
+                        times.put((String) receiver, at == null ? Mentions.NOT_YET : Instant.parse((String) at)));
+        return times;
+    }
+
     static GroupState state(Fields tracking) {
         if (tracking.get(STATE) == null) {
             return GroupState.NONE;
         }
         Fields f = tracking.object(STATE);
-        Map<String, Instant> messages = new HashMap<>();
-        ((Map<?, ?>) f.get("messages"))
-                .forEach((receiver, at) -> messages.put((String) receiver, Instant.parse((String) at)));
         Map<ShownAlert, Instant> named = new HashMap<>();
-        f.objects("named").forEach(one -> named.put(OutageResponseJson.shown(one), one.time("at")));
+        Map<ShownAlert, Map<String, Instant>> later = new HashMap<>();
+        for (Fields one : f.objects("named")) {
+            named.put(OutageResponseJson.shown(one), one.time("at"));
+            if (one.get("later") != null) {
+                later.put(OutageResponseJson.shown(one), times(one.get("later")));
+            }
+        }
         return new GroupState(
-                new Mentions(messages, named),
+                new Mentions(times(f.get("messages")), named, later),
                 f.get("response") == null ? null : OutageResponseJson.response(f.object("response")),
                 f.get("covered_by") == null ? null : new GroupState.Cover(f.text("covered_by"), f.flag("until_repair")),
                 f.flag("paused"),

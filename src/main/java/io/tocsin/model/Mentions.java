@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -15,8 +16,14 @@ import java.util.stream.Collectors;
  *
  * @param messages by receiver, when its latest message was planned
  * @param named the other alerts that these messages have named or counted, each with the time of the first one that did
+ * @param later for a named alert, the receivers whose first message has left it out, each with the time of the first one that named it, or
+ *     {@link #NOT_YET}
  */
-public record Mentions(Map<String, Instant> messages, Map<ShownAlert, Instant> named) {
+public record Mentions(
+        Map<String, Instant> messages, Map<ShownAlert, Instant> named, Map<ShownAlert, Map<String, Instant>> later) {
+    /** Stands for the time of a mention that a receiver has not had so far. */
+    public static final Instant NOT_YET = Instant.MAX;
+
     /** Those of an alert whose messages are only about itself. */
     public static final Mentions NONE = new Mentions(Map.of(), Map.of());
 
@@ -26,6 +33,15 @@ public record Mentions(Map<String, Instant> messages, Map<ShownAlert, Instant> n
     public Mentions {
         messages = Map.copyOf(messages);
         named = Map.copyOf(named);
+        Map<ShownAlert, Map<String, Instant>> kept = new HashMap<>(later);
+        kept.keySet().retainAll(named.keySet());
+        kept.replaceAll((alert, times) -> Map.copyOf(times));
+        later = Map.copyOf(kept);
+    }
+
+    /** Mentions that count for each receiver that has had a message since. */
+    public Mentions(Map<String, Instant> messages, Map<ShownAlert, Instant> named) {
+        this(messages, named, Map.of());
     }
 
     /** The same after some receivers were sent a message that names or counts some alerts. */
@@ -35,14 +51,36 @@ public record Mentions(Map<String, Instant> messages, Map<ShownAlert, Instant> n
         receivers.forEach(receiver -> sent.put(receiver, at));
         Map<ShownAlert, Instant> all = new HashMap<>(named);
         alerts.stream().takeWhile(any -> all.size() < MOST_NAMED).forEach(one -> all.putIfAbsent(one, at));
-        return new Mentions(sent, all);
+        Map<ShownAlert, Map<String, Instant>> told = new HashMap<>(later);
+        for (ShownAlert one : alerts) {
+            told.computeIfPresent(one, (alert, before) -> {
+                Map<String, Instant> times = new HashMap<>(before);
+                receivers.forEach(receiver -> times.replace(receiver, NOT_YET, at));
+                return times;
+            });
+        }
+        return new Mentions(sent, all, told);
+    }
+
+    /** The same, but the alerts that meet a condition do not count as named to some receivers until a message to them does so. */
+    public Mentions leavingOut(Collection<String> receivers, Predicate<ShownAlert> isLeftOut) {
+        if (receivers.isEmpty()) {
+            return this;
+        }
+        Map<ShownAlert, Map<String, Instant>> told = new HashMap<>(later);
+        named.keySet().stream().filter(isLeftOut).forEach(one -> {
+            Map<String, Instant> times = new HashMap<>(later.getOrDefault(one, Map.of()));
+            receivers.forEach(receiver -> times.put(receiver, NOT_YET));
+            told.put(one, times);
+        });
+        return new Mentions(messages, named, told);
     }
 
     /** The same without the alerts that meet a condition, which also gets the time of their first mention. */
     public Mentions without(BiPredicate<ShownAlert, Instant> outdated) {
         Map<ShownAlert, Instant> rest = new HashMap<>(named);
         return rest.entrySet().removeIf(one -> outdated.test(one.getKey(), one.getValue()))
-                ? new Mentions(messages, rest)
+                ? new Mentions(messages, rest, later)
                 : this;
     }
 
@@ -54,12 +92,25 @@ public record Mentions(Map<String, Instant> messages, Map<ShownAlert, Instant> n
         Instant sent = messages.get(receiver);
         return sent != null
                 && !sent.isBefore(alert.since().truncatedTo(ChronoUnit.MICROS))
-                && ShownAlert.of(alert).orWorse().map(named::get).anyMatch(at -> at != null && !at.isAfter(sent));
+                && ShownAlert.of(alert)
+                        .orWorse()
+                        .anyMatch(one -> !firstNamed(one, receiver).isAfter(sent));
+    }
+
+    /** @param receiver null for any */
+    private Instant firstNamed(ShownAlert alert, String receiver) {
+        Instant first = named.getOrDefault(alert, NOT_YET);
+        return receiver == null ? first : later.getOrDefault(alert, Map.of()).getOrDefault(receiver, first);
     }
 
     /** The same for any receiver. */
     public boolean hasNamed(Alert alert) {
         return messages.keySet().stream().anyMatch(receiver -> hasNamed(alert, receiver));
+    }
+
+    /** Whether there were messages, and all of them went to one receiver. */
+    public boolean wentOnlyTo(String receiver) {
+        return messages.keySet().equals(Set.of(receiver));
     }
 
     /**
@@ -70,9 +121,9 @@ public record Mentions(Map<String, Instant> messages, Map<ShownAlert, Instant> n
      */
     public Set<ShownAlert> shown(String receiver, Instant until) {
         Instant sent = receiver == null ? until : messages.getOrDefault(receiver, Instant.MIN);
-        return named.entrySet().stream()
-                .filter(one -> !one.getValue().isAfter(sent) && !one.getValue().isAfter(until))
-                .map(Map.Entry::getKey)
+        Instant last = sent.isBefore(until) ? sent : until;
+        return named.keySet().stream()
+                .filter(one -> !firstNamed(one, receiver).isAfter(last))
                 .collect(Collectors.toSet());
     }
 
@@ -82,6 +133,12 @@ public record Mentions(Map<String, Instant> messages, Map<ShownAlert, Instant> n
         sent.replaceAll((receiver, at) -> move.apply(at));
         Map<ShownAlert, Instant> all = new HashMap<>(named);
         all.replaceAll((alert, at) -> move.apply(at));
-        return new Mentions(sent, all);
+        Map<ShownAlert, Map<String, Instant>> told = new HashMap<>(later);
+        told.replaceAll((alert, before) -> {
+            Map<String, Instant> times = new HashMap<>(before);
+            times.replaceAll((receiver, at) -> at.equals(NOT_YET) ? at : move.apply(at));
+            return times;
+        });
+        return new Mentions(sent, all, told);
     }
 }

@@ -50,6 +50,26 @@ class KeptNightsTest {
                 .contains("Not back yet: n4 and site1");
     }
 
+    /** No judge asks for this page, as the shop has had one while these servers were only silent. */
+    @Test
+    void teamIsPagedWhenItsSilentServersDieInASecondOutage() {
+        Transcript transcript = SIMULATION.play(KeptNights.read("silent-servers-of-two-teams-die-one-by-one"));
+
+        assertThat(TranscriptText.of(transcript).lines().filter(line -> line.contains("shop-pager: fired")))
+                .anyMatch(line -> line.contains("node_failure n18"));
+    }
+
+    /** No judge counts a page at the end of this silence as surplus. */
+    @Test
+    void stepToAnotherPersonLeavesWhatAChatWasShown() {
+        Transcript transcript = SIMULATION.play(KeptNights.read("step-comes-while-a-follower-is-silenced"));
+
+        assertThat(TranscriptText.of(transcript).lines().filter(line -> line.contains("-pager: fired")))
+                .singleElement()
+                .asString()
+                .startsWith("03:08:30");
+    }
+
     @Test
     void eachKnownFaultHasANightAndIsExplainedToUsers() throws IOException {
         String page = Files.readString(Path.of("docs/known-faults.md"));

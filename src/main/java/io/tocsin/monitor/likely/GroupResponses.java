@@ -106,11 +106,6 @@ public final class GroupResponses {
                         !one.getKey().equals(RowRouting.LOG) && !one.getValue().isBefore(since));
     }
 
-    /** Whether the messages about an alert went to the log alone, so that nobody was shown what they have named. */
-    private static boolean hasOnlyBeenLogged(Life life) {
-        return life.tracking().group().mentions().messages().keySet().equals(Set.of(RowRouting.LOG));
-    }
-
     /** Whether the author of one alert's acknowledgement was shown another alert, and may respond for it. */
     boolean covers(Life answered, Life life) {
         OutageResponse response =
@@ -172,8 +167,8 @@ public final class GroupResponses {
         OutageResponse response = answered.tracking().group().response();
         // a button stands for its own messages, and any other response also for those about this alert
         boolean isButton = ack.via() != null && !WayKind.of(ack.via()).equals(Optional.of(WayKind.SMS));
-        OutageResponse own =
-                isButton || hasOnlyBeenLogged(life) ? response : given(after, response.matchers(), response.asOf());
+        boolean wasNeverShown = life.tracking().group().mentions().wentOnlyTo(RowRouting.LOG);
+        OutageResponse own = isButton || wasNeverShown ? response : given(after, response.matchers(), response.asOf());
         GroupState.Cover cover = coverOf(life, answered, cause != null);
 
         alerts.replaceAndStore(

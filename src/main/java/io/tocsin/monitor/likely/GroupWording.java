@@ -141,37 +141,44 @@ public final class GroupWording {
 
     /**
      * The mentions of an alert that still count when a further message names some alerts. A site that has recovered, fails again and is left
-     * out this time does not, as the reader may have seen only this message. Neither does one that is over or held back at
-     * present, if the message is the first for one of its receivers. Servers that return count by their waves instead.
+     * out this time does not, as the reader may have seen only this message. Neither does one that is over at present,
+     * if the message is the first for one of its receivers. One that is open and left out counts only for those who were told before.
+     * Servers that return count by their waves instead.
      */
     public Mentions stillMentioned(Life life, Collection<ShownAlert> named, Collection<String> receivers, Instant now) {
         Mentions mentions = life.tracking().group().mentions();
-        if (mentions.messages().keySet().equals(Set.of(RowRouting.LOG))) {
+        if (mentions.wentOnlyTo(RowRouting.LOG)) {
             // nobody has read what the log got during the delay of a row
             return mentions.without((one, at) -> life.alert().node() != null && !named.contains(one));
         }
         // a message that still waits is replaced by this one
-        boolean hasNewReader = receivers.stream()
-                .anyMatch(one -> !mentions.messages().containsKey(one)
+        List<String> newReaders = receivers.stream()
+                .filter(one -> !mentions.messages().containsKey(one)
                         || Stream.ofNullable(life.tracking().paging().waiting().get(one))
-                                .anyMatch(wait -> !wait.due().isBefore(now)));
-        boolean hasWaves = life.alert().node() == null;
-        if (hasWaves && !hasNewReader) {
-            return mentions;
-        }
+                                .anyMatch(wait -> !wait.due().isBefore(now)))
+                .toList();
         Set<ShownAlert> again = Set.copyOf(named);
-        return mentions.without((one, at) -> {
-            Life present = alerts.life(new AlertKey(life.alert().cluster(), one.type(), one.subject()));
-            boolean isOutdated = present == null
-                    ? hasNewReader && !hasWaves
-                    : hasNewReader && isHeldBack(present)
-                            || !hasWaves
-                                    && present.alert()
-                                            .since()
-                                            .truncatedTo(ChronoUnit.MICROS)
-                                            .isAfter(at);
-            return isOutdated && !again.contains(one);
+        boolean hasWaves = life.alert().node() == null;
+        Mentions current = hasWaves
+                ? mentions
+                : mentions.without((one, at) -> {
+                    Life present = present(life, one);
+                    boolean isOutdated = present == null ? !newReaders.isEmpty() : beganAfter(present, at);
+                    return isOutdated && !again.contains(one);
+                });
+        return current.leavingOut(newReaders, one -> {
+            Life present = present(life, one);
+            return present != null && !again.contains(one) && (!hasWaves || isHeldBack(present));
         });
+    }
+
+    /** The open alert that a mention in the messages about another one is about; null if there is none. */
+    private Life present(Life life, ShownAlert mention) {
+        return alerts.life(new AlertKey(life.alert().cluster(), mention.type(), mention.subject()));
+    }
+
+    private static boolean beganAfter(Life life, Instant at) {
+        return life.alert().since().truncatedTo(ChronoUnit.MICROS).isAfter(at);
     }
 
     private static boolean isHeldBack(Life life) {

@@ -239,7 +239,9 @@ final class NotificationPipeline {
     /** The alert as its notifications show it: with its consequences, and in the incident of its group. */
     private Life inItsIncident(Life life, List<Transition> transitions, Set<Route> grouping, Instant now) {
         if (transitions.isEmpty()) {
-            return life;
+            // a route that begins gets its first message now, and a former cause may have become a mere follower since
+            // the last one
+            return life.alert().node() == null ? life : incidents.withConsequences(life);
         }
         Life shown = incidents.withConsequences(life);
         // 500 sites that are let go by the alert of their database are still one incident
