@@ -18,4 +18,5 @@ events:
 - LayerFault: {span: 03:08:00-03:50:00, node: n2, layer: PROXY}
 - LayerFault: {span: 03:08:00-03:50:00, node: n3, layer: PROXY}
 - Silence: {span: 03:10:00-03:18:20, matchers: [{label: node, values: [n2]}]}
-- Answer: {span: 03:15:00, choice: 0}
+- Press: {span: 03:15:00, choice: 0}
+- Chosen: {span: 03:15:00, receiver: web-chat}

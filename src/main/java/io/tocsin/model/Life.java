@@ -1,5 +1,6 @@
 package io.tocsin.model;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -100,5 +101,16 @@ public record Life(Alert alert, Tracking tracking, List<Because> because) {
         return rise == null || alert.firedAt() == null || rise.at().isBefore(alert.firedAt())
                 ? alert.firedAt()
                 : rise.at();
+    }
+
+    /**
+     * For how long a critical consequence had come and gone before this alert fired; zero for any other alert. The delay of a row counts that
+     * time, as a consequence has no escalation of its own that could keep it.
+     */
+    public Duration earlierFailures() {
+        Instant since = Suppression.isConsequence(alert) ? tracking.history().criticalSince() : null;
+        return since == null || !since.isBefore(alert.firedAt())
+                ? Duration.ZERO
+                : Duration.between(since, alert.firedAt());
     }
 }

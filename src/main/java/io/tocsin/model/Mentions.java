@@ -3,6 +3,7 @@ package io.tocsin.model;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -97,10 +98,13 @@ public record Mentions(
                         .anyMatch(one -> !firstNamed(one, receiver).isAfter(sent));
     }
 
-    /** @param receiver null for any */
+    /** @param receiver null if it is unknown, and so may be the one that was told last */
     private Instant firstNamed(ShownAlert alert, String receiver) {
         Instant first = named.getOrDefault(alert, NOT_YET);
-        return receiver == null ? first : later.getOrDefault(alert, Map.of()).getOrDefault(receiver, first);
+        Map<String, Instant> times = later.getOrDefault(alert, Map.of());
+        return receiver == null
+                ? times.values().stream().max(Comparator.naturalOrder()).orElse(first)
+                : times.getOrDefault(receiver, first);
     }
 
     /** The same for any receiver. */
@@ -116,14 +120,17 @@ public record Mentions(
     /**
      * The alerts that somebody was shown.
      *
-     * @param receiver by which that person has got the messages; null for any
+     * @param receiver by which that person has got the messages; null if that is unknown. Then an alert counts unless the messages to somebody have left it out
      * @param until the time of the last message that counts
      */
     public Set<ShownAlert> shown(String receiver, Instant until) {
         Instant sent = receiver == null ? until : messages.getOrDefault(receiver, Instant.MIN);
         Instant last = sent.isBefore(until) ? sent : until;
         return named.keySet().stream()
-                .filter(one -> !firstNamed(one, receiver).isAfter(last))
+                .filter(one -> {
+                    Instant at = firstNamed(one, receiver);
+                    return !at.equals(NOT_YET) && !at.isAfter(last);
+                })
                 .collect(Collectors.toSet());
     }
 

@@ -97,6 +97,23 @@ public record StateHistory(List<Change> changes, Instant since, Severity worst, 
         return null;
     }
 
+    /**
+     * Since when it has been critical again and again, without a pause of more than {@link Episode#LONGEST_GAP}, as far as the changes reach
+     * back. Null if it is not critical at present, or has not changed.
+     */
+    public Instant criticalSince() {
+        Instant since = null;
+        for (int i = changes.size() - 1; i >= 0 && last().severity == Severity.CRITICAL; i--) {
+            if (changes.get(i).severity == Severity.CRITICAL) {
+                if (since != null && !Episode.isWithinGap(changes.get(i + 1).at, since)) {
+                    break;
+                }
+                since = changes.get(i).at;
+            }
+        }
+        return since;
+    }
+
     /** Whether the state became worse at an instant. */
     public boolean worsenedAt(Instant at) {
         if (changes.size() < 2 || !last().at.equals(at) || last().severity == null) {

@@ -289,9 +289,26 @@ final class Acknowledgements {
         return manual.mayBeOnRoute(ack.receiver(), answered, given)
                 || wasCalledByItsDefaultEscalation(ack, answered)
                 || wasCalledWhileCoveringAShift(ack, answered)
+                || wasCalledAsAStandIn(ack, answered)
                 || manual.withConsequences(answered, given).stream()
                         .filter(other -> other.isCritical(given) && wasNamed(other, answered, given))
+                        // one that was acknowledged by itself affects no team
+                        .filter(other ->
+                                !other.isOpen(given - 1) || !other.at(given - 1).acknowledged())
                         .noneMatch(other -> manual.isOn(teamRoutes(answered, other, given), ack.receiver()));
+    }
+
+    /** The default route is called for an alert itself once a page for it has been refused. */
+    private boolean wasCalledAsAStandIn(Acknowledgement ack, History alert) {
+        return manual.transcript.messages.stream()
+                .filter(one ->
+                        one.alert() == alert && one.calls() && one.receiver().equals(ack.receiver()))
+                .filter(one -> one.at() <= ack.span().from())
+                .anyMatch(one -> manual.transcript.refusals.stream()
+                        .anyMatch(refused -> refused.calls()
+                                && refused.at() <= one.at()
+                                && manual.withConsequences(alert, one.at()).contains(refused.alert())
+                                && manual.mayBeOnRoute(refused.receiver(), alert, one.at())));
     }
 
     /** Such a person stays on the own route of an alert when that gets a row. */

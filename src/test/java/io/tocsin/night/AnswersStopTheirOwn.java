@@ -101,7 +101,8 @@ final class AnswersStopTheirOwn implements Invariant {
                     boolean follows = speakerNow != speaker
                             && speakerNow != now
                             && (!manual.mayCause(speakerNow, now)
-                                    || speaker == now && hasStepsOf(manual, speakerNow, route, at));
+                                    || (speaker == now || leadsUntilItsRepair(manual, speaker, now, at))
+                                            && hasStepsOf(manual, speakerNow, route, at));
                     running.put(route, follows ? Math.max(start, speakerNow.firedAt + route.delay()) : start);
                 }
             }
@@ -126,6 +127,11 @@ final class AnswersStopTheirOwn implements Invariant {
                         .allMatch(one -> manual.mayCause(one, alert)
                                 && one.isOpen(at)
                                 && Collections.disjoint(manual.standing(one, at).possibleRoutes(), routes));
+    }
+
+    /** By itself an alert would start from level 0 after that repair, so the steps of its next leader come no later. */
+    private static boolean leadsUntilItsRepair(Manual manual, History leader, History alert, int at) {
+        return leader != null && !manual.mayCause(leader, alert) && leader.endedAt <= at + Span.MINUTE;
     }
 
     private static boolean hasStepsOf(Manual manual, History cause, Route route, int at) {

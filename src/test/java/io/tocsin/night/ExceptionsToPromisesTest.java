@@ -100,6 +100,33 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void acknowledgementExcusesNoNewRouteOnceAFlappingAlertHasReturnedOnIt() {
+        assertFinds(
+                KeptNights.read("flapping-alert-is-acknowledged-after-its-new-route-is-due"),
+                ThreePromises.LAST_WORD,
+                without(to("shop-chat").and(one -> one.at() >= 35 * Span.MINUTE)));
+    }
+
+    @Test
+    void defaultChannelAnswersForAllOnlyIfTheAlertItselfWasPassedToIt() {
+        assertFinds(
+                KeptNights.read("default-channel-answers-for-an-unreachable-team"),
+                NOT_SHOWN,
+                without(to("slack").and(one -> one.at() < 22 * Span.MINUTE)));
+    }
+
+    @Test
+    void memberOfAnotherTeamAnswersForAllOnlyOnceItsConsequenceIsAcknowledged() {
+        assertFinds(
+                KeptNights.read("colleague-answers-after-the-consequence-was-acknowledged"),
+                NOT_SHOWN,
+                played -> played.alerts.values().stream()
+                        .filter(alert -> alert.type().equals("LoginFails"))
+                        .forEach(alert ->
+                                alert.revisions.removeIf(one -> one.alert().acknowledged())));
+    }
+
+    @Test
     void expiredAcknowledgementLeavesATeamAloneOnlyIfItHasItsOwn() {
         assertFinds(
                 KeptNights.read("team-stays-acknowledged-after-the-whole-outage-expires"),

@@ -72,6 +72,12 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void siteThatOutlastsItsLeaderTakesTheStepsOfTheNextOneInTime() {
+        assertFinds(
+                KeptNights.read("site-outlasts-its-disk-beside-a-later-outage"), MISSED, later(90, to("ops-a-phone")));
+    }
+
+    @Test
     void releasedConsequenceStartsItsStepsOnce() {
         row("shop", "shop-chat", step("db-lead", 600, 0));
         die(600, 900, "n1");

@@ -70,6 +70,24 @@ class KeptNightsTest {
                 .startsWith("03:08:30");
     }
 
+    /** A command does not say whose messages its author has read. */
+    @Test
+    void commandCoversNoFollowerThatAStepHasLeftOut() {
+        Transcript transcript =
+                SIMULATION.play(KeptNights.read("command-acknowledges-after-a-step-has-left-out-a-follower"));
+
+        assertThat(TranscriptText.of(transcript)).contains("03:20:00 web-pager: fired haproxy_backend_down n2/");
+    }
+
+    @Test
+    void routeThatHoursBringCanAcknowledgeWhatItsFirstMessageNames() {
+        Transcript transcript = SIMULATION.play(KeptNights.read("new-route-acknowledges-what-its-first-message-names"));
+
+        assertThat(TranscriptText.of(transcript))
+                .contains("03:16:00 noc: acknowledged haproxy_backend_down n1/")
+                .doesNotContain(": fired haproxy_backend_down n2/", ": escalated haproxy_backend_down n2/");
+    }
+
     @Test
     void eachKnownFaultHasANightAndIsExplainedToUsers() throws IOException {
         String page = Files.readString(Path.of("docs/known-faults.md"));

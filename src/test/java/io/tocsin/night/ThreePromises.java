@@ -180,14 +180,21 @@ final class ThreePromises implements Invariant {
                     .anyMatch(one -> manual.mayCause(one.alert(), alert) && thread(one, at) != Thread.ENDED);
         }
 
+        /** A new route waits for the next bad reading, and an end that was true has settled what came before it. */
         private boolean isNewSinceItsAcknowledgement(String name, History alert, int at) {
-            return alert.at(at).acknowledged()
-                    && manual
-                            .moments(
-                                    alert.firedAt,
-                                    Span.second(alert.at(at).ack().at()))
-                            .stream()
-                            .noneMatch(then -> isRoutedTo(name, alert, then));
+            if (!alert.at(at).acknowledged()) {
+                return false;
+            }
+            int taken = Span.second(alert.at(at).ack().at());
+            int from = inbox(name).stream()
+                    .filter(message -> shown.names(message, alert))
+                    .flatMap(message -> ends(message, taken))
+                    .mapToInt(Message::at)
+                    .filter(then -> manual.readings.normalFor(alert, then) >= 0)
+                    .reduce(alert.firedAt, Math::max);
+            return manual.moments(from, taken).stream()
+                    .filter(then -> manual.readings.normalFor(alert, then) < 0)
+                    .noneMatch(then -> isRoutedTo(name, alert, then));
         }
 
         private List<Message> inbox(String name) {

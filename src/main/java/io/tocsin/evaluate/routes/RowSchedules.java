@@ -24,9 +24,15 @@ public final class RowSchedules {
 
     private final RouteTable table;
     private final RowSettings settings;
+    private final Duration waited;
 
-    /** For the rows of a table, as a configuration reads them. */
-    public RowSchedules(RouteTable table, RowSettings settings) {
+    /**
+     * For the rows of a table, as a configuration reads them.
+     *
+     * @param waited how much of each delay had passed when the alert fired
+     */
+    public RowSchedules(RouteTable table, RowSettings settings, Duration waited) {
+        this.waited = waited;
         this.table = table;
         this.settings = settings;
     }
@@ -119,9 +125,10 @@ public final class RowSchedules {
         Instant applies = holdsSince(
                 alert, rows -> rows.stream().anyMatch(one -> one.key().equals(key)), schedule.origin(), now);
         boolean delayed = !target.delay().isZero();
+        Duration left = Collections.max(List.of(Duration.ZERO, target.delay().minus(waited)));
         Instant since = delayed
                 ? Collections.max(List.of(
-                        applies, delayStart(schedule.rise(), alert, key, now).plus(target.delay())))
+                        applies, delayStart(schedule.rise(), alert, key, now).plus(left)))
                 : applies;
         if (delayed && (normal || since.isAfter(now))) {
             return new Schedule.Row(key, target.names(), since, Schedule.Row.NOTHING_DONE, Set.of(), true);

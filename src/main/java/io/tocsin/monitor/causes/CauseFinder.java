@@ -8,6 +8,7 @@ import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
+import io.tocsin.monitor.coverage.SeveralNodes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -85,7 +86,9 @@ public final class CauseFinder {
                 .toList();
         Life recovered = null;
         for (Life cause : all) {
-            if (!cause.phase().mayStandForOthers() || precedes(alert, cause.alert())) {
+            if (!cause.phase().mayStandForOthers()
+                    || precedes(alert, cause.alert())
+                    || waitsForLostNode(cause.alert(), alert)) {
                 continue;
             }
             if (flapping.recoveredSince(cause, now) != null) {
@@ -110,6 +113,17 @@ public final class CauseFinder {
                         flapping.recoveredSince(recovered, now),
                         now);
         return waiting == null ? forPendingCause(alert, all, now) : waiting;
+    }
+
+    /**
+     * Whether a cause has outlasted its own cause without readings, and the alert is the loss of a node. That cause pages nobody while it
+     * waits for a reading, which may have to come from this very node.
+     */
+    private boolean waitsForLostNode(Alert cause, Alert alert) {
+        return SeveralNodes.isLoss(alert)
+                && cause.stale()
+                && Suppression.isConsequence(cause)
+                && open.apply(cause.suppression().id()) == null;
     }
 
     /** Whether an alert was notified by itself, and a cause that comes and goes must leave it alone. */

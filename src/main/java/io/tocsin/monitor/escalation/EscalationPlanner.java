@@ -68,6 +68,7 @@ public final class EscalationPlanner {
      * @param byRules whether the escalations of rules count
      * @param escalatedTo the names that it has escalated to
      * @param normal whether its problem is gone at present
+     * @param waited the {@linkplain Life#earlierFailures part of each delay} that had passed when the alert fired
      */
     public record Progress(
             Alert alert,
@@ -77,12 +78,13 @@ public final class EscalationPlanner {
             Instant levelSince,
             Schedule schedule,
             Set<String> escalatedTo,
-            boolean normal) {
+            boolean normal,
+            Duration waited) {
         /** Where it would stand after a level. */
         public Progress after(Level reached, Instant now) {
             Set<String> names = new HashSet<>(escalatedTo);
             names.addAll(reached.names());
-            return new Progress(alert, rows, byRules, level + 1, now, reached.signal.schedule(), names, normal);
+            return new Progress(alert, rows, byRules, level + 1, now, reached.signal.schedule(), names, normal, waited);
         }
     }
 
@@ -142,7 +144,8 @@ public final class EscalationPlanner {
                 alert.levelSince(),
                 life.tracking().schedule(),
                 life.tracking().escalatedTo(),
-                life.tracking().isNormal());
+                life.tracking().isNormal(),
+                life.earlierFailures());
     }
 
     /** The schedule of a route for the rows that apply now; the same object if it has them already. */
@@ -156,7 +159,8 @@ public final class EscalationPlanner {
                     ? schedule.withOrigin(route.levelSince)
                     : RowSchedules.ofEarlierRelease(route.alert, route.escalatedTo, route.rows);
         }
-        return rowSchedules().follow(schedule, route.escalatedTo, route.alert, route.rows, route.normal, now);
+        return rowSchedules(route.waited)
+                .follow(schedule, route.escalatedTo, route.alert, route.rows, route.normal, now);
     }
 
     /** The same for an alert's own route. A row that an affected team had until now does not repeat what it has sent there. */
@@ -179,7 +183,7 @@ public final class EscalationPlanner {
         }
         return own.schedule.origin() == null && own.level > 0
                 ? after
-                : rowSchedules()
+                : rowSchedules(own.waited)
                         .follow(
                                 own.schedule.withOrigin(after.origin()).withEscalated(escalated),
                                 own.escalatedTo,
@@ -191,11 +195,11 @@ public final class EscalationPlanner {
 
     /** As {@link RowSchedules#afterGap}. */
     public Schedule afterGap(Schedule schedule, Alert alert, Instant now) {
-        return rowSchedules().afterGap(schedule, alert, now);
+        return rowSchedules(Duration.ZERO).afterGap(schedule, alert, now);
     }
 
-    private RowSchedules rowSchedules() {
-        return new RowSchedules(session.rules().routes(), session.rowSettings());
+    private RowSchedules rowSchedules(Duration waited) {
+        return new RowSchedules(session.rules().routes(), session.rowSettings(), waited);
     }
 
     /**
@@ -384,7 +388,7 @@ public final class EscalationPlanner {
         Instant since = route.schedule.ladder().since();
         since = since == null || !climbsLadder(route) ? route.levelSince : since;
         if (session.concluded().isFallback(rule)) {
-            since = rowSchedules().shippedSince(route.alert, since, now);
+            since = rowSchedules(route.waited).shippedSince(route.alert, since, now);
             Instant announced = afterDelays(route);
             since = announced != null && announced.isAfter(since) ? announced : since;
         }

@@ -69,7 +69,8 @@ public final class RowDelays {
             return progress.waits();
         }
         Instant fired = life.alert().firedAt();
-        return fired == null || fired.plus(row.delay()).isAfter(session.now());
+        return fired == null
+                || fired.plus(row.delay()).minus(life.earlierFailures()).isAfter(session.now());
     }
 
     private boolean knows(String name, Life life) {

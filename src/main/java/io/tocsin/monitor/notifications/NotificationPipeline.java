@@ -187,7 +187,7 @@ final class NotificationPipeline {
     /**
      * The alert that remembers which other alerts its messages to some receivers have named, and when.
      *
-     * @param hasChanged false if only its route has changed, so that its messages name what those of its last revision did
+     * @param hasChanged false if only its route has changed. Then only a first message about one node is sure to name what fails at present
      */
     private Life mentioning(Life life, List<String> receivers, boolean hasChanged, Instant now) {
         if (receivers.isEmpty() && !groups.tellsCause(life)
@@ -202,7 +202,10 @@ final class NotificationPipeline {
         boolean standsForOthers = !others.isEmpty()
                 || life.link().follows()
                 || life.alert().node() == null && Incident.of(life.alert()).count() > 0;
-        List<ShownAlert> named = hasChanged && !passesItsPeopleBy(life, receivers) ? others : List.of();
+        boolean isFirstToAll = life.alert().node() != null
+                && receivers.stream().noneMatch(state.mentions().messages()::containsKey);
+        List<ShownAlert> named =
+                (hasChanged || isFirstToAll) && !passesItsPeopleBy(life, receivers) ? others : List.of();
         return standsForOthers
                 ? life.with(state.with(state.mentions().after(receivers, named, now)))
                 : life.with(state);

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.outage;
 
+import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.OutageResponse;
 import io.tocsin.monitor.registry.AlertRegistry;
@@ -25,7 +26,18 @@ record OutageAdmission(AlertRegistry alerts, NodeLosses losses, OutageResponses 
         followResponses(outage, now);
         return !outage.stillDown.contains(loss.node())
                 && responses.cover(outage, alertOf(outage), loss, losses, now)
-                && (wasItsServer || quietSince(outage) == null && !mayBeLaterThanWave(outage, loss));
+                && (wasItsServer
+                        || quietSince(outage) == null
+                                && !mayBeLaterThanWave(outage, loss)
+                                && !isLaterThanPage(outage, loss));
+    }
+
+    /** An outage that returns before it has resolved has a new wave, but no new page that could name a further server. */
+    private boolean isLaterThanPage(TrackedOutage outage, Loss loss) {
+        Life life = alertOf(outage);
+        return life != null
+                && life.alert().firedAt() != null
+                && loss.lastHeard().isAfter(life.alert().firedAt().plus(Incident.ONE_OUTAGE));
     }
 
     /** A server that has died while Tocsin was down was last heard just before the stop, however much later it has died. */

@@ -178,14 +178,20 @@ public final class AlertSuppressor implements AlertFollower {
                 .toList();
     }
 
-    /** Compares an alert with silences; for one about several nodes also its consequences, which it may hide no longer. */
+    /** Compares an alert with silences, and then its consequences, which it may hide no longer. */
     public void nodesChanged(Life life, Cause cause, Instant now) {
         String id = life.alert().id();
         if (suppress(life.alert().key(), cause, now)) {
             escalator.escalate(id, now, false);
         }
-        if (life.alert().node() == null && !suppressions.silences().isEmpty()) {
+        if (suppressions.silences().isEmpty()) {
+            return;
+        }
+        if (life.alert().node() == null) {
             new TreeSet<>(session.concluded().consequences(id)).forEach(other -> causesChanged(other, cause, now));
+        } else {
+            // in the next round, as those about the same node may still get its new labels in this one
+            consequences(id).forEach(other -> shown.show(other.alert()));
         }
     }
 
@@ -240,6 +246,14 @@ public final class AlertSuppressor implements AlertFollower {
         }
         if (present != null && present.isByAlert() || before != null && before.isByAlert()) {
             reconsiderChain(life.alert().id(), cause, new HashSet<>(), now);
+        }
+        if (SeveralNodes.isPlace(life.alert())
+                && before != null
+                && !before.isByAlert()
+                && present != null
+                && present.isByAlert()) {
+            // its silence has covered whatever died there, but an outage stands only for its own wave
+            coverageChanged(life.alert().id(), now);
         }
         if (present == null && before.kind() == Suppression.Kind.FLAPPING) {
             // it is a lasting outage now, and stands for the alerts that it has left alone while it came and went

@@ -547,7 +547,8 @@ public final class TeamUpdates {
                     team.levelSince(),
                     team.schedule().withRise(sample.tracking().schedule().rise()),
                     team.schedule().escalated().keySet(),
-                    cause.tracking().isNormal() || sample.tracking().isNormal());
+                    cause.tracking().isNormal() || sample.tracking().isNormal(),
+                    sample.earlierFailures());
         }
 
         /** A name that another route has escalated to since the team's last level is not notified again. */
