@@ -49,7 +49,7 @@ final class NewsWording {
             ofMain = ofMainTransition();
         }
         if (notices.lastWord(receiver) != null) {
-            return ofMain;
+            return notices.kinds.keepIncidents().contains(receiver) ? toOpenIncident() : ofMain;
         }
         News first = change.onlyGrows()
                 ? new News(ChangeKind.ROUTED, NEWLY_ROUTED).stating(Circumstance.mechanics(NEWLY_ROUTED))
@@ -57,6 +57,16 @@ final class NewsWording {
         return isAfterItsDelay(receiver, first.kind())
                 ? news(ChangeKind.FIRED, first.reason(), alert.message())
                 : first;
+    }
+
+    /** An incident that is open is sent no escalation, so it has to hear of a rise in the same moment as a rise. */
+    private News toOpenIncident() {
+        return change.transitions.stream()
+                .filter(one -> one.kind() == ChangeKind.RAISED && ofMain.kind() == ChangeKind.ESCALATED)
+                .findFirst()
+                .map(rise ->
+                        news(ChangeKind.RAISED, null, rise.detail()).stating(Circumstance.mechanics(rise.detail())))
+                .orElse(ofMain);
     }
 
     /** A page that is due without a transition says how the alert differs from the last word to its receiver. */
