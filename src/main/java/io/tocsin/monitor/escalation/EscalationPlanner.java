@@ -63,28 +63,31 @@ public final class EscalationPlanner {
     /**
      * Where the escalation of a route stands.
      *
-     * @param alert the alert whose rows and rules say how it escalates
+     * @param life the alert whose rows and rules say how it escalates
      * @param rows the rows whose steps count
      * @param byRules whether the escalations of rules count
      * @param escalatedTo the names that it has escalated to
      * @param normal whether its problem is gone at present
-     * @param waited the {@linkplain Life#earlierFailures part of each delay} that had passed when the alert fired
      */
     public record Progress(
-            Alert alert,
+            Life life,
             List<RowTarget> rows,
             boolean byRules,
             int level,
             Instant levelSince,
             Schedule schedule,
             Set<String> escalatedTo,
-            boolean normal,
-            Duration waited) {
+            boolean normal) {
+        /** The alert of {@link #life}. */
+        public Alert alert() {
+            return life.alert();
+        }
+
         /** Where it would stand after a level. */
         public Progress after(Level reached, Instant now) {
             Set<String> names = new HashSet<>(escalatedTo);
             names.addAll(reached.names());
-            return new Progress(alert, rows, byRules, level + 1, now, reached.signal.schedule(), names, normal, waited);
+            return new Progress(life, rows, byRules, level + 1, now, reached.signal.schedule(), names, normal);
         }
     }
 
@@ -137,15 +140,14 @@ public final class EscalationPlanner {
     public Progress of(Life life) {
         Alert alert = life.alert();
         return new Progress(
-                alert,
+                life,
                 ownRows.of(life),
                 true,
                 alert.level(),
                 alert.levelSince(),
                 life.tracking().schedule(),
                 life.tracking().escalatedTo(),
-                life.tracking().isNormal(),
-                life.earlierFailures());
+                life.tracking().isNormal());
     }
 
     /** The schedule of a route for the rows that apply now; the same object if it has them already. */
@@ -157,10 +159,10 @@ public final class EscalationPlanner {
         if (schedule.origin() == null) {
             schedule = route.level == 0
                     ? schedule.withOrigin(route.levelSince)
-                    : RowSchedules.ofEarlierRelease(route.alert, route.escalatedTo, route.rows);
+                    : RowSchedules.ofEarlierRelease(route.alert(), route.escalatedTo, route.rows);
         }
-        return rowSchedules(route.waited)
-                .follow(schedule, route.escalatedTo, route.alert, route.rows, route.normal, now);
+        return rowSchedules(route.life.earlierFailures())
+                .follow(schedule, route.escalatedTo, route.alert(), route.rows, route.normal, now);
     }
 
     /** The same for an alert's own route. A row that an affected team had until now does not repeat what it has sent there. */
@@ -168,7 +170,7 @@ public final class EscalationPlanner {
         Progress own = of(life);
         Schedule after = follow(own, now);
         if (after == own.schedule && life.resumedAt(now)) {
-            return afterGap(after, own.alert, now);
+            return afterGap(after, own.alert(), now);
         }
         if (after == own.schedule || life.tracking().affected().isEmpty()) {
             return after;
@@ -183,11 +185,11 @@ public final class EscalationPlanner {
         }
         return own.schedule.origin() == null && own.level > 0
                 ? after
-                : rowSchedules(own.waited)
+                : rowSchedules(own.life.earlierFailures())
                         .follow(
                                 own.schedule.withOrigin(after.origin()).withEscalated(escalated),
                                 own.escalatedTo,
-                                own.alert,
+                                own.alert(),
                                 own.rows,
                                 own.normal,
                                 now);
@@ -241,18 +243,18 @@ public final class EscalationPlanner {
                 .filter(one -> !one.isAdded())
                 .flatMap(one -> one.escalation.to().stream())
                 .toList();
-        vacancies.put(route.alert.id(), isVacant(names, now) ? new Vacancy(now, rowKeys) : null);
+        vacancies.put(route.alert().id(), isVacant(names, now) ? new Vacancy(now, rowKeys) : null);
         return new Plan(level, null);
     }
 
     /** Whether the route is critical, and none of the people whom it has turned to last can be reached. */
     private boolean isDeserted(Progress route, Instant now) {
         Recipients present = recipients.get();
-        if (!present.hasFailures() || route.alert.severity() != Severity.CRITICAL) {
+        if (!present.hasFailures() || route.alert().severity() != Severity.CRITICAL) {
             return false;
         }
         TreeMap<Instant, Set<String>> turns = new TreeMap<>();
-        turns.put(Instant.MIN, session.concluded().routes(route.alert.id()));
+        turns.put(Instant.MIN, session.concluded().routes(route.alert().id()));
         route.schedule.escalated().forEach((name, at) -> {
             if (present.isOnCall(name)
                     && !route.schedule.left().containsKey(name)
@@ -268,7 +270,7 @@ public final class EscalationPlanner {
                 route.rows.stream().filter(row -> row.names().contains(name)).toList();
         return !rows.isEmpty()
                 && rows.stream().allMatch(RowTarget::ofRule)
-                && session.concluded().escalations(route.alert.id()).stream()
+                && session.concluded().escalations(route.alert().id()).stream()
                         .noneMatch(one -> one.to().contains(name));
     }
 
@@ -282,7 +284,8 @@ public final class EscalationPlanner {
             return level(route, further, now, false, null, now);
         }
         Recipients present = recipients.get();
-        Set<String> names = new TreeSet<>(session.concluded().routes(route.alert.id()));
+        Set<String> names =
+                new TreeSet<>(session.concluded().routes(route.alert().id()));
         names.addAll(route.escalatedTo);
         return present.nextPeople(names, now).stream()
                 .filter(person -> names.stream().noneMatch(name -> person.equals(present.person(name, now))))
@@ -297,7 +300,7 @@ public final class EscalationPlanner {
 
     /** What comes next in the rules and in the rows that have just reached no one; empty if the last level reached someone. */
     private List<Candidate> afterVacancy(Progress route, List<Candidate> next, Instant now) {
-        Vacancy vacancy = vacancies.get(route.alert.id());
+        Vacancy vacancy = vacancies.get(route.alert().id());
         return vacancy == null || !vacancy.at.equals(now)
                 ? List.of()
                 : earliest(next.stream()
@@ -319,7 +322,7 @@ public final class EscalationPlanner {
 
     private List<Candidate> candidates(Progress route, Instant now) {
         AlertConclusions concluded = session.concluded();
-        String alertId = route.alert.id();
+        String alertId = route.alert().id();
         List<Candidate> next = new ArrayList<>();
         if (route.byRules) {
             int level = levelForRules(route);
@@ -333,7 +336,8 @@ public final class EscalationPlanner {
             List<RowTarget> rows = concluded.needsShippedEscalation(alertId)
                     ? route.rows.stream().filter(RowTarget::ofRule).toList()
                     : route.rows;
-            for (RowSchedules.Step step : RowSchedules.next(route.schedule, rows, route.alert.stale(), now)) {
+            for (RowSchedules.Step step :
+                    RowSchedules.next(route.schedule, rows, route.alert().stale(), now)) {
                 next.add(new Candidate(escalation(step, route), step.rule(), step));
             }
         }
@@ -355,7 +359,7 @@ public final class EscalationPlanner {
                 .flatMap(row -> row.steps().stream())
                 .filter(step -> step.after().toMillis() > one.step.afterMillis())
                 .forEach(step -> others.addAll(step.to()));
-        session.concluded().namesBeside(route.alert.id(), one.rule).forEach(others::add);
+        session.concluded().namesBeside(route.alert().id(), one.rule).forEach(others::add);
         return one.with(
                 names.stream()
                         .map(name -> present.inPlaceOf(name, others::stream, now))
@@ -377,7 +381,7 @@ public final class EscalationPlanner {
 
     /** A site may have a ladder of its own beside a row with {@code never}. The steps of rules use up none of its levels either. */
     private boolean climbsLadder(Progress route) {
-        return session.concluded().keepsShippedEscalation(route.alert.id())
+        return session.concluded().keepsShippedEscalation(route.alert().id())
                 || route.schedule.rows().stream().anyMatch(Schedule.Row::isOfRule)
                         && route.rows.stream()
                                 .allMatch(row -> row.ofRule() || row.steps().isEmpty());
@@ -388,7 +392,7 @@ public final class EscalationPlanner {
         Instant since = route.schedule.ladder().since();
         since = since == null || !climbsLadder(route) ? route.levelSince : since;
         if (session.concluded().isFallback(rule)) {
-            since = rowSchedules(route.waited).shippedSince(route.alert, since, now);
+            since = rowSchedules(route.life.earlierFailures()).shippedSince(route.alert(), since, now);
             Instant announced = afterDelays(route);
             since = announced != null && announced.isAfter(since) ? announced : since;
         }
@@ -415,7 +419,7 @@ public final class EscalationPlanner {
         List<RowTarget> notifying =
                 route.rows.stream().filter(RowTarget::notifies).toList();
         if (notifying.stream().anyMatch(row -> row.delay().isZero())
-                || session.concluded().keepsShippedRoutes(route.alert.id())) {
+                || session.concluded().keepsShippedRoutes(route.alert().id())) {
             return null;
         }
         return notifying.stream()
@@ -432,7 +436,7 @@ public final class EscalationPlanner {
                 ? Text.counted(millis / 60_000, "minute")
                 : Text.duration(Duration.ofMillis(millis));
         return new Escalation(
-                route.alert.id(),
+                route.alert().id(),
                 route.level + 1,
                 step.due().isAfter(route.levelSince) ? Duration.between(route.levelSince, step.due()) : Duration.ZERO,
                 step.to(),
@@ -499,7 +503,7 @@ public final class EscalationPlanner {
                 all.stream().filter(one -> one.step != null && !one.isAdded()).toList();
         AnswerSource source = new AnswerSource(person, null, AccountScope.ALL, null, recipients.get(), now);
         List<Candidate> own = ofRows.stream()
-                .filter(one -> source.isAmong(route.alert, one.step.row().names()))
+                .filter(one -> source.isAmong(route.alert(), one.step.row().names()))
                 .toList();
         List<Candidate> steps = earliest(own.isEmpty() ? ofRows : own);
         List<Candidate> next = all.stream()
@@ -510,7 +514,7 @@ public final class EscalationPlanner {
 
     /** The step of a rule is taken early only in its turn, and not if it just reminds somebody. */
     private boolean isWorthAsking(Progress route, Candidate one) {
-        Set<String> routed = session.concluded().routes(route.alert.id());
+        Set<String> routed = session.concluded().routes(route.alert().id());
         return one.escalation.to().stream().anyMatch(name -> isNew(route, name) && !routed.contains(name));
     }
 
@@ -521,7 +525,7 @@ public final class EscalationPlanner {
      */
     public Level inserted(Progress route, List<String> names, String person, Instant now) {
         Escalation one = new Escalation(
-                route.alert.id(),
+                route.alert().id(),
                 route.level + 1,
                 Duration.ZERO,
                 names,

@@ -540,15 +540,14 @@ public final class TeamUpdates {
 
         private EscalationPlanner.Progress progress(AffectedTeam team, ConsequenceIndex.Team members, Life sample) {
             return new EscalationPlanner.Progress(
-                    sample.alert(),
+                    sample,
                     rows(sample.alert().id()),
                     escalatesByRules(members),
                     team.level(),
                     team.levelSince(),
                     team.schedule().withRise(sample.tracking().schedule().rise()),
                     team.schedule().escalated().keySet(),
-                    cause.tracking().isNormal() || sample.tracking().isNormal(),
-                    sample.earlierFailures());
+                    cause.tracking().isNormal() || sample.tracking().isNormal());
         }
 
         /** A name that another route has escalated to since the team's last level is not notified again. */
