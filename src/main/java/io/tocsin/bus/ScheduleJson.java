@@ -3,6 +3,7 @@ package io.tocsin.bus;
 import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Episode;
+import io.tocsin.model.RowEnds;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Tracking;
@@ -72,6 +73,10 @@ final class ScheduleJson {
                 .put("left", json(schedule.left()))
                 .put("ladder_behind", schedule.ladder().behind())
                 .put("ladder_since", Times.text(schedule.ladder().since()));
+        if (schedule.ends().last() != null) {
+            json.put("row_ended_at", Times.text(schedule.ends().last()))
+                    .put("steps_ended_at", Times.text(schedule.ends().lastWithSteps()));
+        }
         Schedule.Rise rise = schedule.rise();
         return rise == null ? json : json.put("risen_from", rise.from().wire()).put("risen_at", Times.text(rise.at()));
     }
@@ -138,7 +143,8 @@ final class ScheduleJson {
                 new Schedule.Ladder(f.required("ladder_behind").intValue(), f.time("ladder_since")),
                 f.get("risen_at") == null
                         ? null
-                        : new Schedule.Rise(f.choice("risen_from", SEVERITY), f.time("risen_at")));
+                        : new Schedule.Rise(f.choice("risen_from", SEVERITY), f.time("risen_at")),
+                new RowEnds(f.time("row_ended_at"), f.time("steps_ended_at")));
     }
 
     /** The teams in the stored form of a tracking. */

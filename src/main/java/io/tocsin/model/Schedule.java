@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param left the names of rows that apply no longer, each with since when
  * @param ladder how far the shipped escalation lags behind the level
  * @param rise the last change of the severity if that was a rise; otherwise null
+ * @param ends when rows have last stopped applying
  */
 public record Schedule(
         Instant origin,
@@ -29,7 +30,8 @@ public record Schedule(
         Map<String, Instant> escalated,
         Map<String, Instant> left,
         Ladder ladder,
-        Rise rise) {
+        Rise rise,
+        RowEnds ends) {
     /** Of an alert that has no rows and has not escalated. */
     public static final Schedule NONE = new Schedule(null, List.of(), Map.of(), Map.of(), Ladder.LEVEL);
 
@@ -37,6 +39,17 @@ public record Schedule(
         rows = List.copyOf(rows);
         escalated = Map.copyOf(escalated);
         left = Map.copyOf(left);
+    }
+
+    /** One in which no row has ended. */
+    public Schedule(
+            Instant origin,
+            List<Row> rows,
+            Map<String, Instant> escalated,
+            Map<String, Instant> left,
+            Ladder ladder,
+            Rise rise) {
+        this(origin, rows, escalated, left, ladder, rise, RowEnds.NONE);
     }
 
     /** One without a {@link #rise}. */
@@ -92,6 +105,11 @@ public record Schedule(
             return key.startsWith(OF_RULE);
         }
 
+        /** Whether it has its own steps, or says {@code never}, and so replaces the default escalation. Its key has a colon then. */
+        public boolean saysHowToEscalate() {
+            return key.contains(":");
+        }
+
         private Row since(Instant other) {
             return new Row(key, names, other, doneMillis, spared, waits);
         }
@@ -110,12 +128,17 @@ public record Schedule(
 
     /** The same with another {@link #ladder}. */
     public Schedule with(Ladder other) {
-        return new Schedule(origin, rows, escalated, left, other, rise);
+        return new Schedule(origin, rows, escalated, left, other, rise, ends);
     }
 
     /** The same with another {@link #rise}; the same object if it has that one. */
     public Schedule withRise(Rise other) {
-        return Objects.equals(rise, other) ? this : new Schedule(origin, rows, escalated, left, ladder, other);
+        return Objects.equals(rise, other) ? this : new Schedule(origin, rows, escalated, left, ladder, other, ends);
+    }
+
+    /** The same with other {@link #ends}. */
+    public Schedule with(RowEnds other) {
+        return new Schedule(origin, rows, escalated, left, ladder, rise, other);
     }
 
     /** One whose steps count from an instant. */
@@ -172,13 +195,20 @@ public record Schedule(
         List<Row> anew = rows.stream()
                 .map(row -> row.waits ? row : new Row(row.key, row.names, now, Row.NOTHING_DONE, Set.of()))
                 .toList();
-        return new Schedule(origin == null && rows.isEmpty() ? null : now, anew, Map.of(), left, Ladder.LEVEL, rise);
+        return new Schedule(
+                origin == null && rows.isEmpty() ? null : now, anew, Map.of(), left, Ladder.LEVEL, rise, ends);
     }
 
     /** The same after a fall of the severity. Its rows go on, and what the fall puts in force counts from then. */
     public Schedule afterFall(Instant now) {
         return new Schedule(
-                now, rows, escalated, left, tableRows().isEmpty() ? ladder : new Ladder(ladder.behind, now));
+                now,
+                rows,
+                escalated,
+                left,
+                tableRows().isEmpty() ? ladder : new Ladder(ladder.behind, now),
+                null,
+                ends);
     }
 
     /** The same after an acknowledgement has ended: each row waits anew for its next step. */
@@ -192,7 +222,13 @@ public record Schedule(
                 .min(Instant::compareTo)
                 .orElse(now);
         return new Schedule(
-                origin == null ? null : earliest, waiting, escalated, left, new Ladder(ladder.behind, null), rise);
+                origin == null ? null : earliest,
+                waiting,
+                escalated,
+                left,
+                new Ladder(ladder.behind, null),
+                rise,
+                ends);
     }
 
     /**
@@ -211,17 +247,24 @@ public record Schedule(
         stillLeft.putAll(left);
         stillLeft.keySet().removeAll(names);
         interrupted.rows.forEach(row -> stillLeft.keySet().removeAll(row.names));
-        return new Schedule(interrupted.origin, List.copyOf(byKey.values()), all, stillLeft, interrupted.ladder, rise);
+        return new Schedule(
+                interrupted.origin,
+                List.copyOf(byKey.values()),
+                all,
+                stillLeft,
+                interrupted.ladder,
+                rise,
+                ends.atLeast(interrupted.ends));
     }
 
     /** The same with another {@link #origin}. */
     public Schedule withOrigin(Instant other) {
-        return new Schedule(other, rows, escalated, left, ladder, rise);
+        return new Schedule(other, rows, escalated, left, ladder, rise, ends);
     }
 
     /** The same with other progress of its rows. */
     public Schedule withRows(List<Row> others) {
-        return new Schedule(origin, others, escalated, left, ladder, rise);
+        return new Schedule(origin, others, escalated, left, ladder, rise, ends);
     }
 
     /** The same with a further row, as far as that has got in another schedule. */
@@ -229,12 +272,13 @@ public record Schedule(
         Map<String, Instant> all = new HashMap<>(other.escalated);
         all.keySet().retainAll(row.names);
         all.putAll(escalated);
-        return new Schedule(origin, Stream.concat(rows.stream(), Stream.of(row)).toList(), all, left, ladder, rise);
+        return new Schedule(
+                origin, Stream.concat(rows.stream(), Stream.of(row)).toList(), all, left, ladder, rise, ends);
     }
 
     /** The same with other {@link #escalated}. */
     public Schedule withEscalated(Map<String, Instant> other) {
-        return new Schedule(origin, rows, other, left, ladder, rise);
+        return new Schedule(origin, rows, other, left, ladder, rise, ends);
     }
 
     /** The same after a step has notified names. */
@@ -243,7 +287,7 @@ public record Schedule(
         names.forEach(name -> all.put(name, at));
         Map<String, Instant> stillLeft = new HashMap<>(left);
         stillLeft.keySet().removeAll(names);
-        return new Schedule(origin, rows, all, stillLeft, ladder, rise);
+        return new Schedule(origin, rows, all, stillLeft, ladder, rise, ends);
     }
 
     /** The same with each instant replaced, as after a jump of the clock. */
@@ -254,7 +298,8 @@ public record Schedule(
                 moved(escalated, move),
                 moved(left, move),
                 new Ladder(ladder.behind, ladder.since == null ? null : move.apply(ladder.since)),
-                rise == null ? null : new Rise(rise.from, move.apply(rise.at)));
+                rise == null ? null : new Rise(rise.from, move.apply(rise.at)),
+                ends.moved(move));
     }
 
     /** The end of a delay is in the future, where {@code move} takes no instant, so it keeps its distance from the origin. */

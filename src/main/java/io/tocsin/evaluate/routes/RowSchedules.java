@@ -2,6 +2,7 @@ package io.tocsin.evaluate.routes;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.Episode;
+import io.tocsin.model.RowEnds;
 import io.tocsin.model.Schedule;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,7 +109,13 @@ public final class RowSchedules {
         byKey.forEach((key, target) -> rows.add(
                 Objects.requireNonNullElseGet(before.row(key), () -> begin(before, alert, target, normal, now))));
         Set<String> gone = new HashSet<>();
-        before.rows().stream().filter(row -> !byKey.containsKey(row.key())).forEach(row -> gone.addAll(row.names()));
+        RowEnds ends = before.ends();
+        for (Schedule.Row row : before.rows()) {
+            if (!byKey.containsKey(row.key())) {
+                gone.addAll(row.names());
+                ends = ends.after(row, now);
+            }
+        }
         if (rows.stream().noneMatch(before.rows()::contains) && RowRouting.escalate(targets)) {
             // the shipped rules may have escalated so far, for the rows that are gone or without any
             gone.addAll(before.escalated().keySet());
@@ -117,7 +124,7 @@ public final class RowSchedules {
         Map<String, Instant> left = new HashMap<>(before.left());
         gone.forEach(name -> left.putIfAbsent(name, now));
         rows.forEach(row -> left.keySet().removeAll(row.names()));
-        return new Schedule(before.origin(), rows, before.escalated(), left, before.ladder(), before.rise());
+        return new Schedule(before.origin(), rows, before.escalated(), left, before.ladder(), before.rise(), ends);
     }
 
     private Schedule.Row begin(Schedule schedule, Alert alert, RowTarget target, boolean normal, Instant now) {
@@ -186,15 +193,20 @@ public final class RowSchedules {
         return since;
     }
 
-    /** Since when the hours have left an alert to the shipped escalation, by any of its label sets; {@code from} at the earliest. */
-    public Instant shippedSince(Alert alert, Instant from, Instant now) {
+    /**
+     * Since when the hours have left an alert to the shipped escalation, by any of its label sets; {@code from} at the earliest. Hours that
+     * ended before the alert got the labels of their row do not count, as that row has never applied.
+     */
+    public Instant shippedSince(Alert alert, RowEnds ends, Instant from, Instant now) {
         if (table.rows().isEmpty()) {
             return from;
         }
+        Instant latest = Collections.max(List.of(from, Objects.requireNonNullElse(ends.lastWithSteps(), from)));
         return alert.perLabelSet().stream()
                 .filter(one -> !RowRouting.escalate(targets(one, now)))
                 .map(one -> holdsSince(one, rows -> !RowRouting.escalate(rows), from, now))
                 .min(Instant::compareTo)
+                .map(since -> since.isAfter(latest) ? latest : since)
                 // it stands in for steps that reach no one
                 .orElseGet(() -> holdsSince(alert, targets(alert, now)::equals, from, now));
     }

@@ -52,7 +52,8 @@ final class RuleSteps {
                 .filter(row -> row.doneMillis() != Schedule.Row.NOTHING_DONE)
                 .forEach(row -> row.names().forEach(name -> left.putIfAbsent(name, now)));
         rows.forEach(row -> left.keySet().removeAll(row.names()));
-        Schedule after = new Schedule(tables.origin(), rows, tables.escalated(), left, tables.ladder(), tables.rise());
+        Schedule after = new Schedule(
+                tables.origin(), rows, tables.escalated(), left, tables.ladder(), tables.rise(), tables.ends());
         return after.equals(before) ? before : after;
     }
 

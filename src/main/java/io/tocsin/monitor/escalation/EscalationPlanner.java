@@ -392,7 +392,8 @@ public final class EscalationPlanner {
         Instant since = route.schedule.ladder().since();
         since = since == null || !climbsLadder(route) ? route.levelSince : since;
         if (session.concluded().isFallback(rule)) {
-            since = rowSchedules(route.life.earlierFailures()).shippedSince(route.alert(), since, now);
+            since = rowSchedules(route.life.earlierFailures())
+                    .shippedSince(route.alert(), route.schedule.ends(), since, now);
             Instant announced = afterDelays(route);
             since = announced != null && announced.isAfter(since) ? announced : since;
         }

@@ -33,6 +33,7 @@ public record StepProgress(int level, Instant levelSince, Schedule schedule) {
      */
     public StepProgress atLeast(StepProgress other) {
         Schedule both = schedule.withOrigin(earlier(origin(), other.origin()))
+                .with(schedule.ends().atLeast(other.schedule.ends()))
                 .withRows(schedule.rows().stream()
                         .map(row -> further(row, other.schedule.row(row.key())))
                         .toList());

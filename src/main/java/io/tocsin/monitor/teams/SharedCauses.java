@@ -110,12 +110,22 @@ final class SharedCauses {
         return team.route().severity().compareTo(cause.severity()) >= 0;
     }
 
-    /** Somebody who has acknowledged a warning has not taken over the critical alert that it becomes afterwards. */
+    /**
+     * Somebody who has acknowledged a warning has not taken over the critical alert that it becomes afterwards. Neither has somebody who
+     * has acknowledged while the cause had a row, as they could count on the people of that row.
+     */
     private boolean hasTakenOver(AffectedTeam team, Life cause) {
         Schedule.Rise rise = cause.tracking().schedule().rise();
         return team.hasOwnAck()
+                && hadNoRowSince(cause.tracking().schedule(), team.ack().at())
                 && isExpectedToRespond(team, cause.alert())
                 && (rise == null || team.ack().at().isAfter(rise.at()) || isAsSevere(team, cause.alert()));
+    }
+
+    /** The schedule still has a row that has ended in this very step. */
+    private static boolean hadNoRowSince(Schedule schedule, Instant at) {
+        Instant ended = schedule.ends().last();
+        return schedule.tableRows().isEmpty() && (ended == null || !at.isBefore(ended));
     }
 
     /** A step for all critical alerts gives a switch no owner, but one for switches does. */

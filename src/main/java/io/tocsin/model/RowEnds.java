@@ -1,0 +1,36 @@
+package io.tocsin.model;
+
+import java.time.Instant;
+import java.util.function.UnaryOperator;
+
+/**
+ * When rows of a routing table have last stopped applying to a route. The table cannot tell that afterwards, as the labels of the alert
+ * may have changed since, and so may the table. Stored with the {@link Schedule}.
+ *
+ * @param last when any row has; null if none has
+ * @param lastWithSteps when one has that replaces the default escalation; null if none has
+ */
+public record RowEnds(Instant last, Instant lastWithSteps) {
+    /** No row has ended. */
+    public static final RowEnds NONE = new RowEnds(null, null);
+
+    /** The same after a row has stopped applying. */
+    public RowEnds after(Schedule.Row row, Instant now) {
+        return new RowEnds(now, row.saysHowToEscalate() ? now : lastWithSteps);
+    }
+
+    /** The later times of both, for a route that takes over the progress of another one. */
+    public RowEnds atLeast(RowEnds other) {
+        return new RowEnds(later(last, other.last), later(lastWithSteps, other.lastWithSteps));
+    }
+
+    /** The same with each instant replaced, as after a jump of the clock. */
+    RowEnds moved(UnaryOperator<Instant> move) {
+        return new RowEnds(
+                last == null ? null : move.apply(last), lastWithSteps == null ? null : move.apply(lastWithSteps));
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one == null || other != null && other.isAfter(one) ? other : one;
+    }
+}
