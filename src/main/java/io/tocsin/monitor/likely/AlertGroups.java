@@ -150,7 +150,12 @@ public final class AlertGroups {
             if (present == null && life.link().sharesIncident() && !isInIncident(leader, life)) {
                 agenda.leftInIncident(life.alert().id());
             }
-            join(life, leader, false, trigger, now);
+            join(
+                    isIncidentAnswered(present, life) && leader != present ? alone(life, false) : life,
+                    leader,
+                    false,
+                    trigger,
+                    now);
             stopWaiting(alerts.life(life.alert().id()), now);
         } else if (!outlastsCause && (life.alert().acknowledged() || present == null && isStillUnannounced(life))) {
             store(alone(life, false));
@@ -175,6 +180,17 @@ public final class AlertGroups {
                     trigger,
                     now);
         }
+    }
+
+    /** Whether a follower is in the incident of a leader that is silenced or acknowledged, so that nobody is called for that incident. */
+    private static boolean isIncidentAnswered(Life leader, Life follower) {
+        return leader != null
+                && follower.link().sharesIncident()
+                && !follower.alert().acknowledged()
+                && isInIncident(leader, follower)
+                && (leader.alert().acknowledged()
+                        || !leader.phase().mayNotify()
+                                && !leader.alert().suppression().isByAlert());
     }
 
     /** Whether an alert has its acknowledgement from a cause that is repaired, or that has itself outlasted a repair and pages again. */
