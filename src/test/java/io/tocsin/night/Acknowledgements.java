@@ -300,15 +300,22 @@ final class Acknowledgements {
 
     /** The default route is called for an alert itself once a page for it has been refused. */
     private boolean wasCalledAsAStandIn(Acknowledgement ack, History alert) {
-        return manual.transcript.messages.stream()
-                .filter(one ->
-                        one.alert() == alert && one.calls() && one.receiver().equals(ack.receiver()))
-                .filter(one -> one.at() <= ack.span().from())
-                .anyMatch(one -> manual.transcript.refusals.stream()
-                        .anyMatch(refused -> refused.calls()
-                                && refused.at() <= one.at()
-                                && manual.withConsequences(alert, one.at()).contains(refused.alert())
-                                && manual.mayBeOnRoute(refused.receiver(), alert, one.at())));
+        boolean isOfDefaultRoute = Set.of("slack", "pagerduty").contains(ack.receiver())
+                || Set.of("oncall", "manager")
+                        .contains(manual.rotaOf(Installation.person(ack.receiver()))
+                                .orElse(Installation.person(ack.receiver())));
+        return isOfDefaultRoute
+                && manual.transcript.messages.stream()
+                        .filter(one -> one.alert() == alert
+                                && one.calls()
+                                && one.receiver().equals(ack.receiver()))
+                        .filter(one -> one.at() <= ack.span().from())
+                        .anyMatch(one -> manual.transcript.refusals.stream()
+                                .anyMatch(refused -> refused.calls()
+                                        && refused.at() <= one.at()
+                                        && manual.withConsequences(alert, one.at())
+                                                .contains(refused.alert())
+                                        && manual.mayBeOnRoute(refused.receiver(), alert, one.at())));
     }
 
     /** Such a person stays on the own route of an alert when that gets a row. */

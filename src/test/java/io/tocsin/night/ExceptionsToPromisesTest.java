@@ -5,6 +5,7 @@ import static io.tocsin.night.ThreePromises.NOT_SHOWN;
 import static io.tocsin.night.ThreePromises.UNTOLD;
 
 import io.tocsin.Slow;
+import io.tocsin.model.ChangeKind;
 import io.tocsin.night.Chains.Layer;
 import io.tocsin.night.Transcript.Message;
 import java.util.List;
@@ -113,6 +114,36 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
                 KeptNights.read("default-channel-answers-for-an-unreachable-team"),
                 NOT_SHOWN,
                 without(to("slack").and(one -> one.at() < 22 * Span.MINUTE)));
+    }
+
+    @Test
+    void anotherTeamDoesNotAnswerForOneThatCannotBeReached() {
+        assertFinds(
+                KeptNights.read("other-team-answers-for-an-unreachable-team"),
+                NOT_SHOWN,
+                played -> played.messages.addAll(played.messages.stream()
+                        .filter(to("shop-chat").and(one -> one.change() == ChangeKind.ACKNOWLEDGED))
+                        .map(ack -> played.messages.stream()
+                                .filter(to("db-pager"))
+                                .findFirst()
+                                .map(page -> new Message(
+                                        ack.at(),
+                                        ack.decidedAt(),
+                                        page.receiver(),
+                                        page.alert(),
+                                        ack.sent(),
+                                        page.thread(),
+                                        true))
+                                .orElseThrow())
+                        .toList()));
+    }
+
+    @Test
+    void deadServerWaitsOnlyAMinuteAfterALeaderOfWhichAChannelNeverHeard() {
+        assertFinds(
+                KeptNights.read("disk-is-repaired-as-its-window-ends"),
+                "a separate fault is hidden",
+                later(60, to("slack")));
     }
 
     @Test

@@ -307,6 +307,14 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void rotaDoesNotStandInForAColleagueOnlyIfTheAlertWasPassedToThem() {
+        assertFinds(
+                KeptNights.read("colleague-off-duty-cannot-be-reached"),
+                "the next person is not tried",
+                played -> played.passedOn.clear());
+    }
+
+    @Test
     void passIsRefusedOnlyForAColleagueWhoCannotBeReached() {
         assertFinds(
                 KeptNights.read("flapping-outage-is-passed-to-a-dead-phone"),

@@ -104,7 +104,17 @@ final class FlappingCausesHideNothing implements Invariant {
                 && (alert.node() == null || manual.night.reports(alert.node(), at) || alert.isCritical(at))
                 && !alert.at(at).acknowledged()
                 && !manual.standing(alert, at).possiblySilenced()
-                && causes.stream().noneMatch(cause -> mayExplain(manual, cause, alert, at));
+                && causes.stream().noneMatch(cause -> mayExplain(manual, cause, alert, at))
+                && !isDeadServerAfterARepair(manual, alert, at);
+    }
+
+    /** A dead server has a minute to come back after its leader has, which may be repaired before all receivers have heard of it. */
+    private static boolean isDeadServerAfterARepair(Manual manual, History alert, int at) {
+        return alert.type().equals("node_failure")
+                && manual.transcript.alerts.values().stream()
+                        .filter(leader -> leader.endedAt - MINUTE <= at && at < leader.endedAt + MINUTE)
+                        .anyMatch(leader -> manual.mayShareAFault(leader, alert)
+                                && manual.transcript.speaker(alert, Math.min(at, leader.endedAt - 1)) == leader);
     }
 
     /** The first alert of a type does not wait for a group. */

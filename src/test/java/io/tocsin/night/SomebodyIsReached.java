@@ -42,7 +42,7 @@ final class SomebodyIsReached implements Invariant {
             String person = Installation.person(refusal.receiver());
             String name = manual.rotaOf(person).orElse(person);
             Route route = alert == null ? null : routeWith(alert, name, soon.from());
-            if (route == null) {
+            if (route == null || isOnlyCalledByName(refusal, person, name)) {
                 return Stream.empty();
             }
             if (!manual.isUnreachable(person, soon)) {
@@ -79,6 +79,15 @@ final class SomebodyIsReached implements Invariant {
                     ? expect("the default routing does not apply", "slack", soon, tried(alert, "slack"))
                     : Stream.empty();
             return Stream.of(next, told, fallback).flatMap(one -> one);
+        }
+
+        /** A colleague to whom an alert was passed does not stand for their rota while somebody else is on call for it. */
+        private boolean isOnlyCalledByName(Message refusal, String person, String rota) {
+            return !manual.leadsTo(rota, Installation.phone(person), refusal.decidedAt())
+                    && manual.transcript.passedOn.stream()
+                            .anyMatch(pass -> pass.to().equals(person)
+                                    && pass.at() < refusal.decidedAt()
+                                    && manual.passed(pass).anyMatch(refusal.alert()::equals));
         }
 
         private Stream<Violation> afterHandOver(Notification call) {
