@@ -178,10 +178,13 @@ public final class GroupResponses {
 
     /**
      * Only a cause of the answered alert, and what the guard has released with it, keep its acknowledgement when their fault is repaired. A
-     * cause that fires after the acknowledgement does not, as it was shown only as a suspicion.
+     * cause that fires after the acknowledgement does not, as it was shown only as a suspicion. Neither does the cause of an alert that has
+     * its own acknowledgement only until a repair.
      */
     private GroupState.Cover coverOf(Life life, Life answered, boolean isItsCause) {
-        if (links.explains(life, answered) && !agenda.isFresh(life)
+        GroupState.Cover ofAnswered = answered.tracking().group().cover();
+        boolean lasts = ofAnswered == null || !ofAnswered.untilRepair();
+        if (lasts && links.explains(life, answered) && !agenda.isFresh(life)
                 || !isItsCause && life.link().released()) {
             return new GroupState.Cover(answered.alert().id(), false);
         }
