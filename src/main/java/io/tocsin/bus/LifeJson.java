@@ -128,6 +128,9 @@ public final class LifeJson {
                                         ? null
                                         : change.severity().wire())));
         JsonObject json = new JsonObject().put("changes", changes);
+        if (history.criticalSince() != null) {
+            json.put("critical_since", Times.text(history.criticalSince()));
+        }
         return history.flaps()
                 ? json.put("since", Times.text(history.since()))
                         .put("worst", history.worst().wire())
@@ -147,7 +150,8 @@ public final class LifeJson {
                         .toList(),
                 f.time("since"),
                 f.choice("worst", SEVERITY, null),
-                json.getDouble("leave", 0.0));
+                json.getDouble("leave", 0.0),
+                f.time("critical_since"));
     }
 
     private static JsonObject json(RecoveryLog log) {

@@ -108,7 +108,9 @@ public record Life(Alert alert, Tracking tracking, List<Because> because) {
      * time, as a consequence has no escalation of its own that could keep it.
      */
     public Duration earlierFailures() {
-        Instant since = Suppression.isConsequence(alert) ? tracking.history().criticalSince() : null;
+        Instant since = Suppression.isConsequence(alert) && alert.severity() == Severity.CRITICAL
+                ? tracking.history().criticalSince()
+                : null;
         return since == null || !since.isBefore(alert.firedAt())
                 ? Duration.ZERO
                 : Duration.between(since, alert.firedAt());

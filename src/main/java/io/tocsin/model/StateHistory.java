@@ -15,8 +15,10 @@ import java.util.List;
  * @param since when it began to flap, or to flap at a higher severity; null if it does not flap
  * @param worst the highest severity that receivers were notified of by then; null if it does not flap
  * @param leave it stops flapping when the changes are this many percent or fewer
+ * @param criticalSince when it began to be critical again and again, without a pause of more than {@link Episode#LONGEST_GAP}. That may be
+ *     long before the changes. Null if it has not been critical lately
  */
-public record StateHistory(List<Change> changes, Instant since, Severity worst, double leave) {
+public record StateHistory(List<Change> changes, Instant since, Severity worst, double leave, Instant criticalSince) {
     /** An alert that has been in one state since it fired. */
     public static final StateHistory NONE = new StateHistory(List.of(), null, null, 0);
 
@@ -34,6 +36,11 @@ public record StateHistory(List<Change> changes, Instant since, Severity worst, 
 
     public StateHistory {
         changes = List.copyOf(changes);
+    }
+
+    /** One without a {@link #criticalSince}. */
+    public StateHistory(List<Change> changes, Instant since, Severity worst, double leave) {
+        this(changes, since, worst, leave, null);
     }
 
     /**
@@ -55,17 +62,30 @@ public record StateHistory(List<Change> changes, Instant since, Severity worst, 
         }
         List<Change> counted = new ArrayList<>(changes.subList(from, changes.size()));
         counted.add(new Change(at, severity));
-        return new StateHistory(counted, since, worst, leave);
+        Instant begins = severity == Severity.CRITICAL ? at : null;
+        return new StateHistory(counted, since, worst, leave, isStillCritical(at) ? criticalSince : begins);
+    }
+
+    /** Whether it is critical up to an instant, or has paused for so short a time that {@link #criticalSince} holds. */
+    private boolean isStillCritical(Instant at) {
+        Instant until = criticalUntil();
+        return criticalSince != null
+                && (last().severity == Severity.CRITICAL || until != null && Episode.isWithinGap(until, at));
     }
 
     /** The same; flaps from an instant on. */
     public StateHistory flapping(Instant from, Severity notified, double leaveAt) {
-        return new StateHistory(changes, from, notified, leaveAt);
+        return new StateHistory(changes, from, notified, leaveAt, criticalSince);
     }
 
     /** The same; does not flap. */
     public StateHistory steady() {
-        return since == null ? this : new StateHistory(changes, null, null, 0);
+        return since == null ? this : new StateHistory(changes, null, null, 0, criticalSince);
+    }
+
+    /** The same, in which the next critical state begins a new {@link #criticalSince}. */
+    public StateHistory answered() {
+        return new StateHistory(changes, since, worst, leave, null);
     }
 
     /** Whether a change is recent enough to count. */
@@ -95,23 +115,6 @@ public record StateHistory(List<Change> changes, Instant since, Severity worst, 
             }
         }
         return null;
-    }
-
-    /**
-     * Since when it has been critical again and again, without a pause of more than {@link Episode#LONGEST_GAP}, as far as the changes reach
-     * back. Null if it is not critical at present, or has not changed.
-     */
-    public Instant criticalSince() {
-        Instant since = null;
-        for (int i = changes.size() - 1; i >= 0 && last().severity == Severity.CRITICAL; i--) {
-            if (changes.get(i).severity == Severity.CRITICAL) {
-                if (since != null && !Episode.isWithinGap(changes.get(i + 1).at, since)) {
-                    break;
-                }
-                since = changes.get(i).at;
-            }
-        }
-        return since;
     }
 
     /** Whether the state became worse at an instant. */

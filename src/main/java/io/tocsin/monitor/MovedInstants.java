@@ -160,7 +160,8 @@ final class MovedInstants {
                         .toList(),
                 replace(history.since()),
                 history.worst(),
-                history.leave());
+                history.leave(),
+                replace(history.criticalSince()));
     }
 
     private Because replace(Because because) {

@@ -6,6 +6,7 @@ import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
 import io.tocsin.model.StateHistory;
+import io.tocsin.model.Suppression;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -56,8 +57,15 @@ public final class EndedAlerts {
             normalSince.put(alert.id(), life.tracking().clearSince());
             StateHistory history = life.tracking().history();
             boolean unchanged = history.changes().isEmpty();
-            remember(alert.key(), unchanged ? history.with(alert.firedAt(), alert.severity()) : history, at);
+            StateHistory all = unchanged ? history.with(alert.firedAt(), alert.severity()) : history;
+            remember(alert.key(), alert.acknowledged() || isSilenced(alert) ? all.answered() : all, at);
         }
+    }
+
+    private static boolean isSilenced(Alert alert) {
+        Suppression.Kind kind =
+                alert.suppression() == null ? null : alert.suppression().kind();
+        return kind == Suppression.Kind.SILENCE || kind == Suppression.Kind.MAINTENANCE;
     }
 
     private void remember(AlertKey key, StateHistory history, Instant at) {
