@@ -8,16 +8,11 @@ import java.util.function.UnaryOperator;
  * may have changed since, and so may the table. Stored with the {@link Schedule}.
  *
  * @param last when any row has; null if none has
- * @param lastWithSteps when one has that replaces the default escalation; null if none has
+ * @param lastWithSteps when its hours have ended one that replaces the default escalation; null if they have not
  */
 public record RowEnds(Instant last, Instant lastWithSteps) {
     /** No row has ended. */
     public static final RowEnds NONE = new RowEnds(null, null);
-
-    /** The same after a row has stopped applying. */
-    public RowEnds after(Schedule.Row row, Instant now) {
-        return new RowEnds(now, row.saysHowToEscalate() ? now : lastWithSteps);
-    }
 
     /** The later times of both, for a route that takes over the progress of another one. */
     public RowEnds atLeast(RowEnds other) {

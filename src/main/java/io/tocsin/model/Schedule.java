@@ -105,11 +105,6 @@ public record Schedule(
             return key.startsWith(OF_RULE);
         }
 
-        /** Whether it has its own steps, or says {@code never}, and so replaces the default escalation. Its key has a colon then. */
-        public boolean saysHowToEscalate() {
-            return key.contains(":");
-        }
-
         private Row since(Instant other) {
             return new Row(key, names, other, doneMillis, spared, waits);
         }

@@ -113,7 +113,7 @@ public final class RowSchedules {
         for (Schedule.Row row : before.rows()) {
             if (!byKey.containsKey(row.key())) {
                 gone.addAll(row.names());
-                ends = ends.after(row, now);
+                ends = ends.atLeast(new RowEnds(now, endOfItsSteps(row, alert, before.origin(), now)));
             }
         }
         if (rows.stream().noneMatch(before.rows()::contains) && RowRouting.escalate(targets)) {
@@ -125,6 +125,17 @@ public final class RowSchedules {
         gone.forEach(name -> left.putIfAbsent(name, now));
         rows.forEach(row -> left.keySet().removeAll(row.names()));
         return new Schedule(before.origin(), rows, before.escalated(), left, before.ladder(), before.rise(), ends);
+    }
+
+    /** When hours have ended a row that replaces the shipped escalation; null for any other row, and if a label or an edit has ended it. */
+    private Instant endOfItsSteps(Schedule.Row row, Alert alert, Instant from, Instant now) {
+        Predicate<List<RowTarget>> lackIt = rows -> rows.stream()
+                .noneMatch(one -> one.escalation() != null && one.key().equals(row.key()));
+        return alert.perLabelSet().stream()
+                .map(one -> holdsSince(one, lackIt, from, now))
+                .filter(from::isBefore)
+                .max(Instant::compareTo)
+                .orElse(null);
     }
 
     private Schedule.Row begin(Schedule schedule, Alert alert, RowTarget target, boolean normal, Instant now) {

@@ -157,18 +157,24 @@ record RunningSteps(
         for (String id : isNew ? members.consequences : members.joined) {
             StepProgress steps = alerts.life(id).alert().node() == null ? interruptedSteps(id) : null;
             if (steps != null && steps.schedule().isAtItsStart(steps.level()) && (isNew || isJustInterrupted(id))) {
-                schedule = withEarlierRows(schedule, steps);
-                Instant since =
-                        Objects.requireNonNullElse(steps.schedule().ladder().since(), steps.levelSince());
-                if (!members.firstEscalation.isEmpty()
-                        && since.isBefore(Objects.requireNonNullElse(
-                                schedule.ladder().since(), cause.alert().levelSince()))) {
-                    schedule =
-                            schedule.with(new Schedule.Ladder(schedule.ladder().behind(), since));
-                }
+                schedule = withEarlierLadder(withEarlierRows(schedule, steps), steps, members);
             }
         }
-        return schedule;
+        StepProgress inherited = stillRunning(members.inherited);
+        return inherited != null && inherited.schedule().isAtItsStart(inherited.level())
+                ? withEarlierLadder(schedule, inherited, members)
+                : schedule;
+    }
+
+    /** The first level of the default escalation counts from the earlier start, if the team has that escalation too. */
+    private Schedule withEarlierLadder(Schedule own, StepProgress steps, ConsequenceIndex.Team members) {
+        Instant since = Objects.requireNonNullElse(steps.schedule().ladder().since(), steps.levelSince());
+        Instant ownSince =
+                Objects.requireNonNullElse(own.ladder().since(), cause.alert().levelSince());
+        return !members.firstEscalation.isEmpty() && since.isBefore(ownSince)
+                ? own.with(new Schedule.Ladder(own.ladder().behind(), since))
+                        .with(own.ends().atLeast(steps.schedule().ends()))
+                : own;
     }
 
     private Schedule withEarlierRows(Schedule own, StepProgress inherited) {
