@@ -143,7 +143,8 @@ final class Acknowledgements {
     private boolean hasAnotherSpeaker(History alert, History cause, int at) {
         History speaker = manual.transcript.speaker(alert, at);
         return speaker != cause
-                && Manual.standsForServers(speaker)
+                && (Manual.standsForServers(speaker)
+                        || speaker != alert && speaker.type().equals("node_failure"))
                 && speaker.isOpen(at)
                 && speaker.at(at).suppression() == null;
     }

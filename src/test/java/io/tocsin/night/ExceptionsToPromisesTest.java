@@ -213,6 +213,48 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void causeMayPauseWithoutAnApplicationOnlyWhileItsServerPagesForThat() {
+        assertFinds(
+                KeptNights.read("lost-network-pauses-beside-an-earlier-death"),
+                NOT_SHOWN,
+                played -> played.alerts.values().stream()
+                        .filter(one -> one.toString().equals("node_failure n1"))
+                        .forEach(one -> one.endedAt = 55 * Span.MINUTE));
+    }
+
+    @Test
+    void unnamedFollowerLeavesAnIncidentOpenOnlyUntilItsWaitAfterTheRepairIsOver() {
+        assertFinds(
+                KeptNights.read("repair-comes-before-a-follower-is-named"),
+                NOT_SHOWN,
+                later(120, to("pagerduty").and(about("haproxy"))));
+    }
+
+    @Test
+    void delayedRowWaitsOnlyUntilTheWaitAfterTheRepairIsOver() {
+        assertFinds(
+                KeptNights.read("delay-of-a-second-row-ends-after-the-repair"),
+                UNTOLD,
+                without(to("db-a-phone").or(to("db-b-phone"))));
+    }
+
+    @Test
+    void flappingServerHasOnlyAMinuteAfterARestart() {
+        assertFinds(
+                KeptNights.read("flapping-server-dies-just-before-a-restart"),
+                UNTOLD,
+                later(120, between(60 * Span.MINUTE + 40, 61 * Span.MINUTE)));
+    }
+
+    @Test
+    void releasedFollowerWaitsOnlyFiveMinutesForItsIncident() {
+        assertFinds(
+                KeptNights.read("follower-leaves-its-silence-on-a-dead-server"),
+                NOT_SHOWN,
+                later(120, to("pagerduty").and(about("haproxy"))));
+    }
+
+    @Test
     void causeMayPauseBesideOtherDeadServersOnlyIfAButtonHasSilencedThem() {
         assertFinds(
                 KeptNights.read("switch-pauses-beside-a-silenced-outage"),

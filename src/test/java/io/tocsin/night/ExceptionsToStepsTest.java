@@ -315,6 +315,14 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void teamIsNotToldWhyOnlyIfItsLeadWasAskedToTakeOverTheCause() {
+        assertFinds(
+                KeptNights.read("switch-is-passed-to-a-lead-who-cannot-be-reached"),
+                "the team is not told why",
+                played -> played.passedOn.clear());
+    }
+
+    @Test
     void passIsRefusedOnlyForAColleagueWhoCannotBeReached() {
         assertFinds(
                 KeptNights.read("flapping-outage-is-passed-to-a-dead-phone"),

@@ -88,6 +88,24 @@ class KeptNightsTest {
                 .doesNotContain(": fired haproxy_backend_down n2/", ": escalated haproxy_backend_down n2/");
     }
 
+    /** The judges allow a level to come later when rows have changed. */
+    @Test
+    void hoursOfARowThatHasNeverAppliedDelayNoLevel() {
+        Transcript transcript = SIMULATION.play(KeptNights.read("dead-server-moves-to-a-row-after-its-hours"));
+
+        assertThat(TranscriptText.of(transcript))
+                .contains("03:17:00 ops-a-phone: escalated", "03:18:35 manager-phone: escalated");
+    }
+
+    @Test
+    void silencedFailureOfAConsequenceUsesUpNoneOfItsDelay() {
+        Transcript transcript = SIMULATION.play(KeptNights.read("silenced-failure-uses-up-no-delay"));
+
+        assertThat(TranscriptText.of(transcript))
+                .contains("db-chat: fired node_failure")
+                .doesNotContain("shop-pager");
+    }
+
     @Test
     void eachKnownFaultHasANightAndIsExplainedToUsers() throws IOException {
         String page = Files.readString(Path.of("docs/known-faults.md"));

@@ -42,7 +42,7 @@ final class SomebodyIsReached implements Invariant {
             String person = Installation.person(refusal.receiver());
             String name = manual.rotaOf(person).orElse(person);
             Route route = alert == null ? null : routeWith(alert, name, soon.from());
-            if (route == null || isOnlyCalledByName(refusal, person, name)) {
+            if (route == null || isOnlyCalledByName(refusal, alert, person, name)) {
                 return Stream.empty();
             }
             if (!manual.isUnreachable(person, soon)) {
@@ -81,13 +81,18 @@ final class SomebodyIsReached implements Invariant {
             return Stream.of(next, told, fallback).flatMap(one -> one);
         }
 
-        /** A colleague to whom an alert was passed does not stand for their rota while somebody else is on call for it. */
-        private boolean isOnlyCalledByName(Message refusal, String person, String rota) {
-            return !manual.leadsTo(rota, Installation.phone(person), refusal.decidedAt())
-                    && manual.transcript.passedOn.stream()
-                            .anyMatch(pass -> pass.to().equals(person)
-                                    && pass.at() < refusal.decidedAt()
-                                    && manual.passed(pass).anyMatch(refusal.alert()::equals));
+        /**
+         * A colleague to whom an alert was passed does not stand for their rota while somebody else is on call for it. The request to
+         * take over a cause is no step of the teams that it affects either.
+         */
+        private boolean isOnlyCalledByName(Message refusal, History alert, String person, String rota) {
+            boolean isOffDuty = !manual.leadsTo(rota, Installation.phone(person), refusal.decidedAt());
+            return manual.transcript.passedOn.stream()
+                    .filter(pass ->
+                            pass.to().equals(person) && manual.passed(pass).anyMatch(refusal.alert()::equals))
+                    .anyMatch(pass -> isOffDuty
+                            ? pass.at() <= refusal.decidedAt()
+                            : pass.at() == refusal.decidedAt() && refusal.alert() != alert);
         }
 
         private Stream<Violation> afterHandOver(Notification call) {

@@ -2,6 +2,7 @@ package io.tocsin.night;
 
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
+import io.tocsin.model.Suppression;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
@@ -70,7 +71,9 @@ final class ThreePromises implements Invariant {
                 History alert = problem.alert(manual.transcript, at);
                 Map<String, Violation> still = new HashMap<>();
                 // an alert that flaps is open during the hold of its next return
-                if (alert != null && at >= problem.span().from() + manual.night.hold(alert.type(), 0)) {
+                if (alert != null
+                        && at >= problem.span().from() + manual.night.hold(alert.type(), 0)
+                        && !isReturnUnseenAfterARestart(problem, alert, at)) {
                     for (Route route : manual.standing(alert, at).routes()) {
                         for (String name : route.receivers()) {
                             String kind = brokenPromise(name, alert, at);
@@ -88,6 +91,16 @@ final class ThreePromises implements Invariant {
                 waiting = still;
             }
             return Optional.empty();
+        }
+
+        /** A server that was not lost yet has a minute after a restart, also if its alert is open as it flaps. */
+        private boolean isReturnUnseenAfterARestart(Problem problem, History alert, int at) {
+            int from = problem.span().from();
+            return alert.type().equals("node_failure")
+                    && alert.firedAt < from
+                    && manual.night.all(Event.Restart.class).stream()
+                            .map(restart -> restart.span().from())
+                            .anyMatch(then -> from <= then && then < from + Span.MINUTE && at < then + Span.MINUTE);
         }
 
         /** Whether a name has got a longer delay while its former one was still running. */
@@ -123,6 +136,7 @@ final class ThreePromises implements Invariant {
                     || Exemptions.apply(manual, alert, at)
                     || Exemptions.waitsForTheNextLevel(manual, name, alert, at)
                     || isNewDuringARepairWait(name, alert, at)
+                    || delayEndsDuringARepairWait(name, alert, at)
                     || staysAcknowledgedDuringARepairWait(name, alert, at)
                     || responses.mayBeSilencedWithServers(alert, at)) {
                 return null;
@@ -154,6 +168,18 @@ final class ThreePromises implements Invariant {
                     .filter(page -> page.isCritical() && alert.isOpen(page.alert().endedAt) && shown.names(page, alert))
                     .anyMatch(page -> manual.moments(alert.firedAt, page.alert().endedAt).stream()
                             .noneMatch(then -> isRoutedTo(name, alert, then)));
+        }
+
+        /** Whether the leader of an alert has paged somebody, and was repaired before the delay of a further row had passed. */
+        private boolean delayEndsDuringARepairWait(String name, History alert, int at) {
+            int delay = shortestDelay(name, alert, at);
+            return delay > 0
+                    && manual.transcript.messages.stream()
+                            .filter(page -> page.calls() && page.isCritical())
+                            .map(Message::alert)
+                            .filter(leader -> Exemptions.waitsAfter(manual, leader, alert, at))
+                            .anyMatch(leader -> alert.firedAt + delay > leader.endedAt - Span.MINUTE
+                                    && manual.transcript.speaker(alert, leader.endedAt - 1) == leader);
         }
 
         /** Whether an alert was acknowledged with one that has just been repaired, and has been routed to a name only since that response. */
@@ -227,15 +253,18 @@ final class ThreePromises implements Invariant {
                     || shown.isInWave(message, alert)
                     || shown.isInReturn(message, alert, at)
                     || pager && manual.mayCause(about, alert)
-                    || pager && isNewToAnIncident(alert, at) && manual.mayShareAFault(about, alert);
+                    || pager
+                            && isNewToAnIncident(alert, Math.min(at, about.endedAt))
+                            && manual.mayShareAFault(about, alert);
             return includes && !about.hasKeyOf(alert) && rings(message, alert, at);
         }
 
-        /** The five minutes count from when an alert has fired or risen, or its silence has ended. */
+        /** The five minutes count from when an alert has fired or risen, or its silence has ended, or a certain cause has released it. */
         private boolean isNewToAnIncident(History alert, int at) {
             return at < Math.max(alert.firedAt, alert.severitySince(at)) + UNNAMED
                     || manual.moments(at - UNNAMED, at).stream()
-                            .anyMatch(then -> manual.standing(alert, then).silenced());
+                            .anyMatch(then -> manual.standing(alert, then).silenced()
+                                    || alert.isOpen(then) && Suppression.isConsequence(alert.at(then)));
         }
 
         private boolean isRoutedTo(String receiver, History alert, int at) {
