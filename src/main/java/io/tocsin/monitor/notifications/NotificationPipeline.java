@@ -35,7 +35,6 @@ import io.tocsin.oncall.Recipients;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -149,7 +148,7 @@ final class NotificationPipeline {
         groups.planned(alert.life, now);
 
         // Grouping: one incident and one message for similar alerts
-        List<Notification> grouped = sharedIncidents.plan(alert.life, inPresentIncident(addressed, alert.life)).stream()
+        List<Notification> grouped = sharedIncidents.plan(alert.life, addressed.notifications()).stream()
                 .map(one -> addressed.ungrouped().contains(one.receiver()) ? one : messageGroups.plan(one, grouping))
                 .toList();
 
@@ -160,17 +159,6 @@ final class NotificationPipeline {
             delays.skipped(alert.life, now).forEach(step::send);
         }
         step.sendReport(alert.life, recipients, now);
-    }
-
-    /** A follower may join the incident of its leader in the very step that pages a receiver of its own, which has to get the end of the same one. */
-    private static List<Notification> inPresentIncident(Addressing.Addressed addressed, Life life) {
-        String incidentId = life.alert().incidentId();
-        return Objects.equals(incidentId, addressed.life().alert().incidentId())
-                ? addressed.notifications()
-                : addressed.notifications().stream()
-                        .map(one ->
-                                one.with(one.alert().in(Incident.of(one.alert()).withId(incidentId))))
-                        .toList();
     }
 
     /** Quietens the notices of an alert that follows another one; returns what that changes of the alert. */

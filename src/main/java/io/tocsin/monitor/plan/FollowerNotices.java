@@ -12,6 +12,7 @@ import io.tocsin.model.WayKind;
 import io.tocsin.store.outbox.DeliveryPlan;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -129,14 +130,14 @@ public final class FollowerNotices {
                 && (word.kind() != LastWord.Kind.TAKEN || leader.alert().acknowledged());
     }
 
-    /** Whether the alert has no incident yet, and the one of its leader is open at all receivers that it would open one at. */
+    /**
+     * Whether the alert has no incident yet, and the one of its leader is open at all receivers that it would open one at. An alert has one
+     * key for all receivers, so it keeps its own if it opens an incident at a receiver that its leader does not page.
+     */
     private boolean mayShare(List<Notice> concerned) {
-        List<String> opened = concerned.stream()
-                .filter(one -> DeliveryPlan.callsForAction(one.news().kind()))
-                .map(Notice::receiver)
-                .filter(incidentReceivers::contains)
-                .toList();
+        List<String> opened = opening(concerned);
         return !opened.isEmpty()
+                && opened.containsAll(opening(notices.all()))
                 && leader != null
                 && leader.alert().incidentId() != null
                 && leader.tracking().heard().containsAll(opened)
@@ -144,6 +145,15 @@ public final class FollowerNotices {
                 && !life.tracking().group().overdue()
                 && life.alert().id().equals(life.alert().incidentId())
                 && life.tracking().heard().stream().noneMatch(incidentReceivers::contains);
+    }
+
+    private List<String> opening(Collection<Notice> some) {
+        return some.stream()
+                .filter(one -> one.skipped() == null
+                        && DeliveryPlan.callsForAction(one.news().kind()))
+                .map(Notice::receiver)
+                .filter(incidentReceivers::contains)
+                .toList();
     }
 
     /** Whether a critical alert is firing of which no message has told a receiver. */
