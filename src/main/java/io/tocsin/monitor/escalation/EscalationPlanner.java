@@ -387,16 +387,9 @@ public final class EscalationPlanner {
                                 .allMatch(row -> row.ofRule() || row.steps().isEmpty());
     }
 
-    /** The escalation of a rule as one from the route's level. A shipped one counts from when hours or the end of a delay have put it in force at the earliest. */
+    /** The escalation of a rule as one from the route's level. */
     private Escalation fromLastLevel(Escalation one, String rule, Progress route, Instant now) {
-        Instant since = route.schedule.ladder().since();
-        since = since == null || !climbsLadder(route) ? route.levelSince : since;
-        if (session.concluded().isFallback(rule)) {
-            since = rowSchedules(route.life.earlierFailures())
-                    .shippedSince(route.alert(), route.schedule.ends(), since, now);
-            Instant announced = afterDelays(route);
-            since = announced != null && announced.isAfter(since) ? announced : since;
-        }
+        Instant since = session.concluded().isFallback(rule) ? shippedSince(route, now) : lastLevelOfRules(route);
         Duration after = one.after().plus(Duration.between(route.levelSince, since));
         return after.equals(one.after()) && one.level() == route.level + 1
                 ? one
@@ -406,6 +399,19 @@ public final class EscalationPlanner {
                         after.isNegative() ? Duration.ZERO : after,
                         one.to(),
                         one.reason());
+    }
+
+    private Instant lastLevelOfRules(Progress route) {
+        Instant since = route.schedule.ladder().since();
+        return since == null || !climbsLadder(route) ? route.levelSince : since;
+    }
+
+    /** From when the next level of the shipped escalation counts: not before hours or the end of a delay have made it apply. */
+    public Instant shippedSince(Progress route, Instant now) {
+        Instant since = rowSchedules(Duration.ZERO)
+                .shippedSince(route.alert(), route.schedule.ends(), lastLevelOfRules(route), now);
+        Instant announced = afterDelays(route);
+        return announced != null && announced.isAfter(since) ? announced : since;
     }
 
     /**

@@ -215,13 +215,16 @@ public final class StandIns {
     private Map<Paging.Report, Notice> reports() {
         Map<Paging.Report, Notice> reports = new LinkedHashMap<>();
         for (Audience audience : audiences) {
-            if (!recipients.hasFailures() || life.tracking().isNormal() || !hasCriticalProblem(audience)) {
+            if (!recipients.hasFailures() || life.tracking().isNormal()) {
                 continue;
             }
             Set<String> shared = recipients.withoutPeople(alert, audience.names());
             shared.removeIf(one -> notices.kinds.keepIncidents().contains(one)
                     || !notices.heard().contains(one));
             for (String name : audience.names()) {
+                if (!hasCriticalProblem(audience, name)) {
+                    continue;
+                }
                 String present = recipients.leadsToReceiver(name, now) ? recipients.person(name, now) : null;
                 for (String person : missed(audience, name)) {
                     News why = reason(person, present);
@@ -235,16 +238,17 @@ public final class StandIns {
     }
 
     /** A team's warnings under a cause have their own steps, which may be the first to try a person whom its critical alerts need too. */
-    private boolean hasCriticalProblem(Audience audience) {
+    private boolean hasCriticalProblem(Audience audience, String name) {
         return audiences.stream()
                 .filter(one -> one.severity() == Severity.CRITICAL)
                 .anyMatch(one -> one == audience
                         || one.team() != null
                                 && audience.team() != null
+                                && one.team().route().names().contains(name)
                                 && one.team()
                                         .route()
                                         .names()
-                                        .containsAll(audience.team().route().names()));
+                                        .containsAll(audience.team().route().receivers()));
     }
 
     /** The unreachable people whom the alert has tried for a name, or tries now. One who has only come on call meanwhile is not. */

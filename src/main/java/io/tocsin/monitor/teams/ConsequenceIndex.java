@@ -2,6 +2,7 @@ package io.tocsin.monitor.teams;
 
 import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.SessionView;
+import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
@@ -220,13 +221,20 @@ public final class ConsequenceIndex {
         return episode != null && episode.interruption() != null;
     }
 
-    /** A cause may take another one in with the first step after a restart, before the consequences of that one were sorted in. */
+    /**
+     * A cause may take another one in with the first step after a restart, before the consequences of that one were sorted in. It may also
+     * have done so just before, while it waited for a pending cause of its own. The teams of the other one have stopped by then.
+     */
     private void passStoredStepsOn(String id, Place place, StepBuilder step) {
+        boolean isUnannounced =
+                open.apply(place.causeId).tracking().heard().stream().allMatch(RowRouting.LOG::equals);
         Life cause = directCause(open.apply(id));
         for (int links = 0; links < LONGEST_CHAIN && !cause.alert().id().equals(place.causeId); links++) {
             for (AffectedTeam former : cause.tracking().affected()) {
                 if (former.key().equals(place.team.key)) {
-                    passStepsOn(cause.alert().id(), former, null, place.team, step);
+                    boolean wasTakenIn = isUnannounced && former.ack() == null && former.interruptedAt() == null;
+                    passStepsOn(
+                            cause.alert().id(), former, wasTakenIn ? StepProgress.of(former) : null, place.team, step);
                 }
             }
             cause = directCause(cause);

@@ -157,23 +157,40 @@ record RunningSteps(
         for (String id : isNew ? members.consequences : members.joined) {
             StepProgress steps = alerts.life(id).alert().node() == null ? interruptedSteps(id) : null;
             if (steps != null && steps.schedule().isAtItsStart(steps.level()) && (isNew || isJustInterrupted(id))) {
-                schedule = withEarlierLadder(withEarlierRows(schedule, steps), steps, members);
+                Instant since =
+                        Objects.requireNonNullElse(steps.schedule().ladder().since(), steps.levelSince());
+                schedule = withEarlierLadder(withEarlierRows(schedule, steps), since, members)
+                        .with(schedule.ends().atLeast(steps.schedule().ends()));
             }
         }
         StepProgress inherited = stillRunning(members.inherited);
         return inherited != null && inherited.schedule().isAtItsStart(inherited.level())
-                ? withEarlierLadder(schedule, inherited, members)
+                ? withEarlierLadder(schedule, shippedSince(inherited, members), members)
                 : schedule;
     }
 
+    /** From when the default escalation of a team has counted under its former cause. */
+    private Instant shippedSince(StepProgress steps, ConsequenceIndex.Team members) {
+        Life sample = alerts.life(members.consequences.first());
+        return escalations.shippedSince(
+                new EscalationPlanner.Progress(
+                        sample,
+                        escalations.of(sample).rows(),
+                        true,
+                        steps.level(),
+                        steps.levelSince(),
+                        steps.schedule(),
+                        Set.of(),
+                        false),
+                now);
+    }
+
     /** The first level of the default escalation counts from the earlier start, if the team has that escalation too. */
-    private Schedule withEarlierLadder(Schedule own, StepProgress steps, ConsequenceIndex.Team members) {
-        Instant since = Objects.requireNonNullElse(steps.schedule().ladder().since(), steps.levelSince());
+    private Schedule withEarlierLadder(Schedule own, Instant since, ConsequenceIndex.Team members) {
         Instant ownSince =
                 Objects.requireNonNullElse(own.ladder().since(), cause.alert().levelSince());
         return !members.firstEscalation.isEmpty() && since.isBefore(ownSince)
                 ? own.with(new Schedule.Ladder(own.ladder().behind(), since))
-                        .with(own.ends().atLeast(steps.schedule().ends()))
                 : own;
     }
 
