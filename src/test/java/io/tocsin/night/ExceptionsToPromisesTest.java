@@ -255,6 +255,14 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void openIncidentOfItsGroupDoesNotStandForAnAlertThatIsStillHeldBack() {
+        assertFinds(
+                KeptNights.read("server-dies-behind-a-switch-beside-an-open-incident"),
+                UNTOLD,
+                without(to("shop-pager").and(about("nodes_unreachable"))));
+    }
+
+    @Test
     void causeMayPauseBesideOtherDeadServersOnlyIfAButtonHasSilencedThem() {
         assertFinds(
                 KeptNights.read("switch-pauses-beside-a-silenced-outage"),

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plays every night that has failed once. Those in {@code known-faults.txt} must still fail as it says, and all others must pass. */
@@ -95,6 +96,31 @@ class KeptNightsTest {
 
         assertThat(TranscriptText.of(transcript))
                 .contains("03:17:00 ops-a-phone: escalated", "03:18:35 manager-phone: escalated");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hours, 03:13:00", "delay, 03:13:10"})
+    void widerCauseBringsNoDefaultLevelForward(String wait, String due) {
+        Transcript transcript =
+                SIMULATION.play(KeptNights.read("default-level-counts-from-its-" + wait + "-under-a-switch"));
+
+        assertThat(TranscriptText.of(transcript).lines().filter(line -> line.contains("ops-a-phone")))
+                .first()
+                .asString()
+                .startsWith(due);
+    }
+
+    /** No judge follows an incident whose key changes hands. */
+    @Test
+    void pagerThatOnlyAFollowerHasCalledGetsTheEndOfThatFollower() {
+        Transcript transcript =
+                SIMULATION.play(KeptNights.read("follower-with-a-pager-of-its-own-outlasts-its-leader"));
+
+        assertThat(TranscriptText.of(transcript).lines().filter(line -> line.contains("ownpager: resolved")))
+                .singleElement()
+                .asString()
+                .startsWith("04:10:00 shop-b-ownpager: resolved postgresql_down")
+                .endsWith("incident 1");
     }
 
     @Test

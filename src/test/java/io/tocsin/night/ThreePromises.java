@@ -264,7 +264,9 @@ final class ThreePromises implements Invariant {
             return at < Math.max(alert.firedAt, alert.severitySince(at)) + UNNAMED
                     || manual.moments(at - UNNAMED, at).stream()
                             .anyMatch(then -> manual.standing(alert, then).silenced()
-                                    || alert.isOpen(then) && Suppression.isConsequence(alert.at(then)));
+                                    || alert.isOpen(then)
+                                            && Suppression.isConsequence(alert.at(then))
+                                            && !Suppression.isConsequence(alert.at(at)));
         }
 
         private boolean isRoutedTo(String receiver, History alert, int at) {
