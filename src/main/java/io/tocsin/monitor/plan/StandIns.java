@@ -27,7 +27,7 @@ import java.util.TreeSet;
  *   <li>If the person who was notified cannot be reached, the next one is notified at once. For a critical alert, the shared
  *       receivers of the same route are told why.
  *   <li>If a notification waits for a person who is no longer on call, it is withdrawn, and the person who is on call is notified
- *       when it would have been due.
+ *       when it would have been due. If a further name leads to that person meanwhile, they are notified at once.
  *   <li>If a reminder goes to a person who is back on call, the other contact methods follow, as they may have been withdrawn. So they do
  *       after the step of a lesser consequence, which may leave some out.
  *   <li>If a contact method has failed, the person's later ones do not wait for it.
@@ -81,6 +81,8 @@ public final class StandIns {
                 String before = life.tracking().paging().people().get(name);
                 if (before != null && recipients.isOnCall(name)) {
                     compare(audience, name, before);
+                } else if (recipients.isOnCall(name) && audience.severity() == Severity.CRITICAL) {
+                    beginNow(audience, name);
                 }
             }
         }
@@ -181,6 +183,19 @@ public final class StandIns {
                 String detail = "the earlier contact methods of " + person + " are not waited for";
                 Notice notice = new Notice(receiver, methods, new News(kind(audience), detail), Occasion.MOVED_UP);
                 additions.putIfAbsent(receiver, notice.countingFrom(wait.from()));
+                news.add(detail);
+            }
+        });
+    }
+
+    /** Somebody who has taken over a call that is due later does not wait for that if a further name leads to them. */
+    private void beginNow(Audience audience, String name) {
+        Audience methods = audience.named(name);
+        waiting.forEach((receiver, wait) -> {
+            if (wait.from().isAfter(now) && methods.receivers().contains(receiver)) {
+                String detail = wait.person() + " is also notified for " + name;
+                additions.putIfAbsent(
+                        receiver, new Notice(receiver, methods, new News(kind(audience), detail), Occasion.MOVED_UP));
                 news.add(detail);
             }
         });
