@@ -136,6 +136,8 @@ final class Acknowledgements {
                         .filter(other -> manual.standing(other, at).routes().stream()
                                 .anyMatch(route -> !route.names().isEmpty() && at >= other.firedAt + route.delay()))
                         .allMatch(other -> mayBeAnswered(other, at)
+                                // one team may hand back in the second in which the last one has acknowledged
+                                || mayBeAnswered(other, at - 1)
                                 || mayBeSilencedWithServers(other, at)
                                 || Exemptions.apply(manual, other, at));
     }

@@ -263,6 +263,35 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void channelThatNeverHeardOfTheLeaderWaitsOnlyUntilTheWaitAfterTheRepairIsOver() {
+        assertFinds(
+                KeptNights.read("leader-is-repaired-while-its-message-waits-for-a-group"),
+                UNTOLD,
+                later(180, to("slack").and(about("haproxy"))));
+    }
+
+    @Test
+    void personWithTwoRotasCountsAsToldOnlyIfTheyWerePagedForTheCause() {
+        assertFinds(
+                KeptNights.read("person-on-call-takes-over-the-rota-of-a-later-consequence"),
+                UNTOLD,
+                played -> played.messages.replaceAll(one -> to("db-a-phone")
+                                .and(about("node_failure"))
+                                .test(one)
+                        ? new Message(
+                                one.at(), one.decidedAt(), "db-b-phone", one.alert(), one.sent(), one.thread(), true)
+                        : one));
+    }
+
+    @Test
+    void pagerWaitsOnlyForTheNextLevelAfterOneTeamHandsBackAsAnotherAcknowledges() {
+        assertFinds(
+                KeptNights.read("team-passes-on-as-the-last-one-acknowledges"),
+                NOT_SHOWN,
+                without(to("pagerduty").and(one -> one.change() == ChangeKind.ESCALATED)));
+    }
+
+    @Test
     void causeMayPauseBesideOtherDeadServersOnlyIfAButtonHasSilencedThem() {
         assertFinds(
                 KeptNights.read("switch-pauses-beside-a-silenced-outage"),

@@ -323,6 +323,14 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void phoneIsLeftOutBesideAnIncidentOnlyIfTheLeaderHasNamedTheAlertThere() {
+        assertFinds(
+                KeptNights.read("quorum-has-named-a-proxy-that-gets-its-own-incident"),
+                "a method is left out",
+                without(to("db-lead-phone").and(about("quorum_lost"))));
+    }
+
+    @Test
     void passIsRefusedOnlyForAColleagueWhoCannotBeReached() {
         assertFinds(
                 KeptNights.read("flapping-outage-is-passed-to-a-dead-phone"),

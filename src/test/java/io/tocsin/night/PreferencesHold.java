@@ -212,12 +212,12 @@ final class PreferencesHold implements Invariant {
                             && manual.shown.names(message, alert);
         }
 
-        /** A pager has no quiet messages, so it gets an incident for a follower that such a message has named to the other methods. */
+        /** A pager has no quiet messages, so it gets an incident for a follower that such a message, or one of its leader, has named to the other methods. */
         private boolean hasToldQuietly(Message message, Message incident) {
             History alert = incident.alert();
             return incident.receiver().endsWith("pager")
                     && manual.transcript.speaker(alert, incident.at()) != alert
-                    && message.sent().isQuiet()
+                    && (message.sent().isQuiet() || message.alert() == manual.transcript.speaker(alert, incident.at()))
                     && manual.mayShareAFault(message.alert(), alert)
                     && manual.shown.names(message, alert);
         }

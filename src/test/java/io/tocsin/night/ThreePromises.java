@@ -137,6 +137,7 @@ final class ThreePromises implements Invariant {
                     || Exemptions.waitsForTheNextLevel(manual, name, alert, at)
                     || isNewDuringARepairWait(name, alert, at)
                     || delayEndsDuringARepairWait(name, alert, at)
+                    || followsALeaderThatEndedInItsGroup(name, alert, at)
                     || staysAcknowledgedDuringARepairWait(name, alert, at)
                     || responses.mayBeSilencedWithServers(alert, at)) {
                 return null;
@@ -154,7 +155,8 @@ final class ThreePromises implements Invariant {
             if (!isTaken && isResolvedTheLastWord(inbox, alerts, at) || hasReturnedUnnoticed(inbox, alert, at)) {
                 return LAST_WORD;
             }
-            if (responses.mayCover(alert, at) || wasPagedBeforeTheShift(name, alert, at)) {
+            if (responses.mayCover(alert, at)
+                    || alerts.stream().anyMatch(one -> wasPagedBeforeTheShift(name, one, alert, at))) {
                 return null;
             }
             boolean answered = inbox.stream().anyMatch(one -> one.alert().isOpen(at) && isAnswered(one, at));
@@ -182,6 +184,26 @@ final class ThreePromises implements Invariant {
                                     && manual.transcript.speaker(alert, leader.endedAt - 1) == leader);
         }
 
+        /** Whether the leader of an alert was repaired while its message to a name still waited for its group, so that it was never sent. */
+        private boolean followsALeaderThatEndedInItsGroup(String name, History alert, int at) {
+            int groupWait = manual.standing(alert, at).routes().stream()
+                    .filter(route -> route.receivers().contains(name))
+                    .mapToInt(Route::groupWait)
+                    .max()
+                    .orElse(0);
+            return manual.transcript.alerts.values().stream()
+                    .filter(leader -> leader != alert && leader.endedAt <= leader.firedAt + groupWait + Span.MINUTE)
+                    .filter(leader -> leader.isOpen(at) || Exemptions.waitsAfter(manual, leader, alert, at))
+                    .filter(leader -> manual.mayShareAFault(leader, alert) && !manual.mayCause(leader, alert))
+                    .filter(leader -> manual.transcript.speaker(alert, Math.min(at, leader.endedAt - 1)) == leader)
+                    .filter(leader -> inbox(name).stream().noneMatch(one -> one.alert() == leader))
+                    .anyMatch(leader -> manual.planned().stream()
+                            .anyMatch(one -> one.alert() == leader
+                                    && one.calls()
+                                    && manual.wentTo(one, name)
+                                    && manual.night.second(one.sent().nextAttemptAt()) > one.at()));
+        }
+
         /** Whether an alert was acknowledged with one that has just been repaired, and has been routed to a name only since that response. */
         private boolean staysAcknowledgedDuringARepairWait(String name, History alert, int at) {
             return isNewSinceItsAcknowledgement(name, alert, at)
@@ -192,10 +214,10 @@ final class ThreePromises implements Invariant {
         }
 
         /** Whether somebody who has been on call for a name on the route has an open page, as by a colleague or for another rota. */
-        private boolean wasPagedBeforeTheShift(String name, History alert, int at) {
+        private boolean wasPagedBeforeTheShift(String name, History about, History alert, int at) {
             return manual.deliveries.attempts().stream()
                     .filter(page -> page.tells() && page.at() <= at)
-                    .filter(page -> standsFor(page, alert, List.of(), at))
+                    .filter(page -> standsFor(page, about, List.of(), at))
                     .anyMatch(page -> manual.moments(page.at(), at).stream()
                             .anyMatch(then -> manual.leadsTo(name, Manual.phoneOf(page.receiver()), then)
                                     && isRoutedTo(name, alert, then)));
