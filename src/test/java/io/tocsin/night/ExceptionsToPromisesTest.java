@@ -292,6 +292,14 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void incidentEndsBesideADeadServerOnlyIfItsTeamHasAcknowledgedThat() {
+        assertFinds(
+                KeptNights.read("lost-network-ends-beside-an-outage-that-its-team-has-taken"),
+                LAST_WORD,
+                played -> played.acknowledgements.replaceAll(ack -> ack.ending(50 * Span.MINUTE, 50 * Span.MINUTE)));
+    }
+
+    @Test
     void causeMayPauseBesideOtherDeadServersOnlyIfAButtonHasSilencedThem() {
         assertFinds(
                 KeptNights.read("switch-pauses-beside-a-silenced-outage"),

@@ -331,6 +331,14 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void laterMethodKeepsItsTurnOnlyIfItHasFailedToo() {
+        assertFinds(
+                KeptNights.read("both-methods-of-a-person-are-known-to-fail"),
+                "a failed method is waited for",
+                played -> played.refusals.removeIf(to("shop-b-call").and(between(0, 40 * Span.MINUTE))));
+    }
+
+    @Test
     void passIsRefusedOnlyForAColleagueWhoCannotBeReached() {
         assertFinds(
                 KeptNights.read("flapping-outage-is-passed-to-a-dead-phone"),

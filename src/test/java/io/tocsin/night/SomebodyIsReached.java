@@ -49,7 +49,7 @@ final class SomebodyIsReached implements Invariant {
                 boolean onCall = manual.moments(refusal.decidedAt(), soon.until()).stream()
                         .allMatch(at -> manual.leadsTo(name, Installation.phone(person), at));
                 Stream<String> others = onCall ? manual.night.methods(person).stream() : Stream.empty();
-                return others.filter(one -> refusal.receiver().endsWith("-phone"))
+                return others.filter(one -> refusal.receiver().endsWith("-phone") && !isKnownToFail(one, refusal))
                         .flatMap(one -> expect("a failed method is waited for", one, soon, tried(alert, one)));
             }
             Stream<Violation> next = manual.members(name).stream()
@@ -93,6 +93,17 @@ final class SomebodyIsReached implements Invariant {
                     .anyMatch(pass -> isOffDuty
                             ? pass.at() <= refusal.decidedAt()
                             : pass.at() == refusal.decidedAt() && refusal.alert() != alert);
+        }
+
+        /** Whether the last attempt of a further method was refused too. Its person then has a stand-in, and the method keeps its turn. */
+        private boolean isKnownToFail(String method, Message refusal) {
+            return !method.equals(refusal.receiver())
+                    && manual.transcript.refusals.stream()
+                            .filter(one -> one.receiver().equals(method) && one.at() < refusal.at())
+                            .anyMatch(last -> manual.transcript.messages.stream()
+                                    .noneMatch(one -> one.receiver().equals(method)
+                                            && last.at() <= one.at()
+                                            && one.at() <= refusal.at()));
         }
 
         private Stream<Violation> afterHandOver(Notification call) {

@@ -148,7 +148,8 @@ final class ThreePromises implements Invariant {
                             || alerts.stream().anyMatch(one -> isNewSinceItsAcknowledgement(name, one, at)))
                     && (alerts.stream().anyMatch(one -> one.at(at).acknowledged())
                             || manual.causes(alert, at).stream()
-                                    .anyMatch(one -> one.at(at).acknowledged())
+                                    .anyMatch(one -> one.at(at).acknowledged()
+                                            || !one.at(at).teamAcks().given().isEmpty())
                             || hasIncidentOfACause(inbox, alert, at))
                     && responses.mayCover(alert, at)
                     && inbox.stream().noneMatch(one -> alerts.contains(one.alert()));
