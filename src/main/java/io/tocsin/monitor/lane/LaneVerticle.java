@@ -446,7 +446,10 @@ public final class LaneVerticle extends VerticleBase {
                     routeTests.clusters(query, monitors.byCluster().values());
                 case "rule-inputs" -> ruleInputs.answer(monitors.byCluster().values(), monitors.rules(), now());
                 case "newest-readings" ->
-                    monitor == null ? Future.succeededFuture() : newestReadings.answer(query, monitor, now());
+                    monitor == null
+                            ? Future.succeededFuture()
+                            : newestReadings.answer(
+                                    query, monitor, services.silences().get(), now());
                 case "clusters" -> Future.succeededFuture(clusters());
                 case "series", "history" -> monitor == null ? Future.succeededFuture() : history.answer(query, now());
                 default -> Future.succeededFuture(LaneQueries.answer(query, monitors.byCluster(), monitors.rules()));

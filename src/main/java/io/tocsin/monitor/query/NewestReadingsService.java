@@ -17,6 +17,7 @@ import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingHeader;
 import io.tocsin.record.SelectionFilter;
 import io.tocsin.record.SlidingExcerpt;
+import io.tocsin.silence.SilenceIndex;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -40,14 +41,18 @@ public final class NewestReadingsService {
         this.thread = vertx.createSharedWorkerExecutor("tocsin-rule-inputs", 1);
     }
 
-    /** Answers a query; call it on the lane's thread. */
-    public Future<Object> answer(JsonObject query, ClusterMonitor monitor, Instant now) {
+    /**
+     * Answers a query; call it on the lane's thread.
+     *
+     * @param silences the active ones, as the monitor takes over a new silence only with its next step
+     */
+    public Future<Object> answer(JsonObject query, ClusterMonitor monitor, SilenceIndex silences, Instant now) {
         if (places.availablePermits() == 0) {
             return Refusals.failed(Failure.BUSY, "too many requests for readings are waiting; try again in a second");
         }
         SelectionFilter filter = new SelectionFilter(ReadingSelection.of(query.getJsonObject("selection")));
         SlidingExcerpt newest = new SlidingExcerpt(monitor.cluster(), filter, query.getLong("limit"));
-        RecordingEntry state = state(monitor, now);
+        RecordingEntry state = state(monitor, silences, now);
         RecordingHeader header = header(monitor.settings(), now);
         places.acquireUninterruptibly();
         return thread.<Object>executeBlocking(
@@ -61,13 +66,9 @@ public final class NewestReadingsService {
                 .onComplete(any -> places.release());
     }
 
-    private static RecordingEntry state(ClusterMonitor monitor, Instant now) {
+    private static RecordingEntry state(ClusterMonitor monitor, SilenceIndex silences, Instant now) {
         RecordedSettings settings = new RecordedSettings(
-                "",
-                Map.of(),
-                monitor.suppressions().silences(),
-                monitor.recipients(),
-                OutputSettingsJson.write(monitor.outputs()));
+                "", Map.of(), silences, monitor.recipients(), OutputSettingsJson.write(monitor.outputs()));
         ResumePoint readings = monitor.saved().resumePoint(monitor.startedAt(), true, true);
         return new RecordingEntry.Opened(
                 0,
