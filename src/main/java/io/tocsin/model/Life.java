@@ -42,6 +42,35 @@ public record Life(Alert alert, Tracking tracking, List<Because> because) {
         return !alert.open() && tracking.episode() != null && tracking.episode().awaitsReturn(now);
     }
 
+    /**
+     * Whether it has resolved, and an alert of its key that fired at an instant would take over its escalation, or the time for which its
+     * problem has come and gone. A restart has to read such an alert back.
+     */
+    public boolean mayBeContinued(Instant now) {
+        return awaitsReturn(now) || !alert.open() && historyToItsEnd().isStillCritical(now);
+    }
+
+    /**
+     * The changes of state that it leaves to the next alert of its key, its own end included. If it ended acknowledged or silenced, the next
+     * failure counts as the first. For an alert that is open or has never fired, this is the history of its tracking.
+     */
+    public StateHistory historyToItsEnd() {
+        StateHistory known = tracking.history();
+        if (alert.open() || alert.firedAt() == null) {
+            return known;
+        }
+        StateHistory all = known.changes().isEmpty() ? known.with(alert.firedAt(), alert.severity()) : known;
+        return (alert.acknowledged() || isSilenced() ? all.answered() : all)
+                .with(alert.resolution().at(), null)
+                .steady();
+    }
+
+    private boolean isSilenced() {
+        Suppression.Kind kind =
+                alert.suppression() == null ? null : alert.suppression().kind();
+        return kind == Suppression.Kind.SILENCE || kind == Suppression.Kind.MAINTENANCE;
+    }
+
     /** Whether an id is its own, or that of an earlier alert of its {@link Episode}. */
     public boolean follows(String alertId) {
         return alert.id().equals(alertId)

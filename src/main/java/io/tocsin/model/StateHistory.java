@@ -67,7 +67,7 @@ public record StateHistory(List<Change> changes, Instant since, Severity worst, 
     }
 
     /** Whether it is critical up to an instant, or has paused for so short a time that {@link #criticalSince} holds. */
-    private boolean isStillCritical(Instant at) {
+    boolean isStillCritical(Instant at) {
         Instant until = criticalUntil();
         return criticalSince != null
                 && (last().severity == Severity.CRITICAL || until != null && Episode.isWithinGap(until, at));

@@ -65,7 +65,7 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
                 .endedAlerts()
                 .forEach(life -> lives.put(life.alert().key(), life));
         monitor.registry()
-                .interruptedLives()
+                .continuableLives()
                 .forEach(life -> lives.put(life.alert().key(), life));
         return List.copyOf(lives.values());
     }

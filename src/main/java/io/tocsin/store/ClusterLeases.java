@@ -215,10 +215,10 @@ final class ClusterLeases {
                 .toList();
     }
 
-    /** Those of the last alerts of their keys that have left an escalation, or are about an outage. */
+    /** Those of the last alerts of their keys that a return may continue, or that are about an outage. */
     private static List<Life> interrupted(List<Life> endedLast) {
         return endedLast.stream()
-                .filter(life -> life.awaitsReturn(life.alert().resolution().at())
+                .filter(life -> life.mayBeContinued(life.alert().resolution().at())
                         || io.tocsin.model.Outage.isAbout(life.alert()))
                 .sorted(Life.OLDEST_FIRST)
                 .toList();

@@ -13,6 +13,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The columns {@code delay} and {@code heartbeat} of a table of routes. */
 class RowDelaysTest extends SchedulesFixture {
@@ -205,6 +208,43 @@ class RowDelaysTest extends SchedulesFixture {
         fixture.restart(at(5));
         assertThat(sent(60))
                 .containsExactly("0 ops FIRED server", "11 db FIRED server", "16 ann-phone ESCALATED server");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nothing, 0", "restart, 0", "jump, 180", "jump, -60"})
+    void longDelayCountsFromTheFirstFailureOfAConsequenceThatComesAndGoes(String between, int jump) {
+        start(HEAD + "team=db,,,db,90m,never,\nteam=ops,,,ops,,never,\n", "db", "ops");
+        put(0, "server", "n1", "ops", CRITICAL);
+        for (int minute = 1; minute < 90; minute += 12) {
+            put(minute, "app", "n1", "db", CRITICAL);
+            put(minute + 2, "app", "n1", "db", 0);
+        }
+        assertThat(sent(90)).containsExactly("0 ops FIRED server");
+
+        switch (between) {
+            case "restart" -> fixture.restart(at(90));
+            case "jump" -> fixture.jumpClock(at(90), (90 + jump) * 60, jump * 60);
+            default -> {}
+        }
+        put(97 + jump, "app", "n1", "db", CRITICAL);
+
+        assertThat(sent(98 + jump)).containsExactly(97 + jump + " db FIRED server");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void delayBeginsAgainAfterAFailureThatWasAcknowledged(boolean restarts) {
+        start(HEAD + "team=db,,,db,10m,never,\nteam=ops,,,ops,,never,\n", "db", "ops");
+        put(0, "app", "n1", "db", CRITICAL);
+        ack(1, "app", "ann", null, null);
+        put(2, "app", "n1", "db", 0);
+        put(3, "server", "n1", "ops", CRITICAL);
+        if (restarts) {
+            fixture.restart(at(4));
+        }
+        put(5, "app", "n1", "db", CRITICAL);
+
+        assertThat(sent(30)).containsExactly("3 ops FIRED server", "15 db FIRED server");
     }
 
     @Test

@@ -247,6 +247,17 @@ abstract class StoreContract {
     }
 
     @Test
+    void claimReturnsTheLastCriticalAlertOfAKeyAlsoWithoutAnEscalation() {
+        long epoch = store.claim("main").epoch();
+        Life warning = life("main", "n1", 1, 5, AlertState.RESOLVED, at(0), "m");
+        Life critical = SampleTransactions.withSeverity(
+                life("main", "n2", 1, 5, AlertState.RESOLVED, at(0), "m"), Severity.CRITICAL);
+        done(store.commit(SampleTransactions.of("main", epoch, change(warning), change(critical))));
+
+        assertThat(store.claim("main").interrupted()).containsExactly(critical);
+    }
+
+    @Test
     void claimReturnsTheLastAlertOfAnOutageLongAfterItsEndWithWhatItsResponsesCover() {
         long epoch = store.claim("main").epoch();
         long other = store.claim("other").epoch();

@@ -97,6 +97,9 @@ public final class AlertRegistry {
                 ended.restore(one.key(), one.severity(), one.at(), one.ended());
             }
         }
+        restored.interrupted().stream()
+                .sorted(Comparator.comparing(life -> life.tracking().life()))
+                .forEach(ended::restore);
         for (Life life : restored.muted()) {
             muted.put(life.alert().key(), life);
         }
@@ -185,6 +188,11 @@ public final class AlertRegistry {
 
     /** A copy of the resolved alerts whose escalation waits for a return. */
     public List<Life> interruptedLives() {
+        return episodes.waiting().stream().filter(Episodes::isInterrupted).toList();
+    }
+
+    /** A copy of the resolved alerts that a return {@linkplain Life#mayBeContinued may continue}. */
+    public List<Life> continuableLives() {
         return episodes.waiting();
     }
 

@@ -6,7 +6,6 @@ import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
 import io.tocsin.model.StateHistory;
-import io.tocsin.model.Suppression;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -40,7 +39,18 @@ public final class EndedAlerts {
     /** Adds an alert that ended under an earlier owner of the cluster; call it in the order of time. */
     void restore(AlertKey key, Severity severity, Instant firedAt, Instant endedAt) {
         StateHistory before = histories.getOrDefault(key, StateHistory.NONE);
-        remember(key, before.with(firedAt, severity), endedAt);
+        remember(key, before.with(firedAt, severity).answered().with(endedAt, null), endedAt);
+    }
+
+    /**
+     * Adds what only the last alert of a key knows: since when its problem has come and gone. That may be before all the firings that a
+     * restart reads, and it begins again after a response.
+     */
+    void restore(Life last) {
+        StateHistory history = last.historyToItsEnd();
+        if (history.criticalSince() != null) {
+            histories.put(last.alert().key(), history);
+        }
     }
 
     /**
@@ -55,22 +65,13 @@ public final class EndedAlerts {
             lapsedRevisions.put(alert.key(), alert.revision());
         } else {
             normalSince.put(alert.id(), life.tracking().clearSince());
-            StateHistory history = life.tracking().history();
-            boolean unchanged = history.changes().isEmpty();
-            StateHistory all = unchanged ? history.with(alert.firedAt(), alert.severity()) : history;
-            remember(alert.key(), alert.acknowledged() || isSilenced(alert) ? all.answered() : all, at);
+            remember(alert.key(), life.historyToItsEnd(), at);
         }
-    }
-
-    private static boolean isSilenced(Alert alert) {
-        Suppression.Kind kind =
-                alert.suppression() == null ? null : alert.suppression().kind();
-        return kind == Suppression.Kind.SILENCE || kind == Suppression.Kind.MAINTENANCE;
     }
 
     private void remember(AlertKey key, StateHistory history, Instant at) {
         histories.remove(key);
-        histories.put(key, history.with(at, null).steady());
+        histories.put(key, history);
         Iterator<StateHistory> oldest = histories.values().iterator();
         while (oldest.hasNext() && (!oldest.next().counts(at) || histories.size() > MAX_HISTORIES)) {
             oldest.remove();

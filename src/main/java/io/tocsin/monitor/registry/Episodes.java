@@ -27,7 +27,7 @@ final class Episodes {
 
     private final Function<AlertKey, Life> open;
 
-    /** The resolved alerts whose escalation waits for a return, in the order in which they ended. */
+    /** The resolved alerts that a return may continue, in the order in which they ended. */
     private final Map<AlertKey, Life> waiting = new LinkedHashMap<>();
 
     /** The key of each episode, by what the ids of its alerts have in common. */
@@ -54,14 +54,22 @@ final class Episodes {
             return;
         }
         forget(waiting.remove(alert.key()));
-        if (episode != null && (alert.open() || episode.interruption() != null)) {
+        if (episode != null && (alert.open() || isInterrupted(life))) {
             keys.put(AlertKey.idPrefix(episode.firstId()), alert.key());
-            if (!alert.open()) {
-                waiting.put(alert.key(), life);
-            }
         } else {
             forget(life);
         }
+        if (!alert.open()
+                && (isInterrupted(life)
+                        || life.mayBeContinued(alert.resolution().at()))) {
+            waiting.put(alert.key(), life);
+        }
+    }
+
+    /** Whether an alert has left an escalation for the next one of its key. */
+    static boolean isInterrupted(Life life) {
+        Episode episode = life.tracking().episode();
+        return episode != null && episode.interruption() != null;
     }
 
     private void forget(Life life) {
@@ -75,7 +83,7 @@ final class Episodes {
         Iterator<Life> oldest = waiting.values().iterator();
         while (oldest.hasNext()) {
             Life life = oldest.next();
-            if (life.awaitsReturn(now) && waiting.size() <= MAX_WAITING) {
+            if (life.mayBeContinued(now) && waiting.size() <= MAX_WAITING) {
                 return;
             } else if (life.awaitsReturn(now)) {
                 counters.countDroppedEscalation();
@@ -101,7 +109,7 @@ final class Episodes {
         return life != null && life.follows(alertId) ? life : null;
     }
 
-    /** A copy of the resolved alerts whose escalation waits for a return. */
+    /** A copy of the resolved alerts that a return may continue. */
     List<Life> waiting() {
         return List.copyOf(waiting.values());
     }

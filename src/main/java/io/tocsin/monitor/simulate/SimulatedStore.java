@@ -146,10 +146,10 @@ public final class SimulatedStore {
         outages.remove(alert.key());
         if (!alert.open() && Outage.isAbout(alert)) {
             outages.put(alert.key(), life);
-        } else if (!alert.open() && life.awaitsReturn(alert.resolution().at())) {
+        } else if (!alert.open() && life.mayBeContinued(alert.resolution().at())) {
             interrupted.put(alert.key(), life);
             Iterator<Life> oldest = interrupted.values().iterator();
-            while (!oldest.next().awaitsReturn(alert.resolution().at())) {
+            while (!oldest.next().mayBeContinued(alert.resolution().at())) {
                 oldest.remove();
             }
         }
