@@ -116,4 +116,14 @@ class AnswersConfigTest {
                     .doesNotContain("SECRETMARK");
         }
     }
+
+    @Test
+    void missingFileOfTheSecondTopicIsTheOnlyMistake() throws Exception {
+        LoadedConfig config = load("ntfy: {type: webhook, preset: ntfy, url: \"https://ntfy.example.org/pages\","
+                + " phone_url: \"https://ntfy.example.org\", ack_topic_file: \"" + folder.resolve("missing") + "\"}");
+
+        assertThat(config.settings().mistakes().toString())
+                .contains("ack_topic_file", "does not exist")
+                .doesNotContain("needs ack_topic");
+    }
 }

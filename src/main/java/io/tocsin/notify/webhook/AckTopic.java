@@ -80,7 +80,7 @@ record AckTopic(Account account, Secret name) {
         Secret name = settings.button().ackTopic();
         String phoneUrl = settings.button().phoneUrl();
         if (name == null) {
-            return phoneUrl == null ? List.of() : mistake("phone_url", "needs ack_topic or ack_topic_file");
+            return List.of();
         }
         if (!settings.isNtfy()) {
             return mistake("ack_topic", "needs preset: ntfy");

@@ -42,6 +42,10 @@ public final class WebhookKind implements ReceiverType<WebhookSettings> {
                     perDay + " leaves nothing for critical alerts; allowed: " + LEAST_PER_DAY
                             + " or more, or 0 for no limit");
         }
+        // a topic that is written but cannot be read has a problem of its own
+        if (entry.optional("phone_url") != null && !entry.has("ack_topic")) {
+            entry.problem("phone_url", "needs ack_topic or ack_topic_file");
+        }
         entry.section("fields").skipRest();
         return keys.build(WebhookSettings.class);
     }
