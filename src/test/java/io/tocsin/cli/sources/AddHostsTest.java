@@ -266,6 +266,17 @@ class AddHostsTest {
     }
 
     @Test
+    void siteWithAPortIsRemovedByTheNameThatWasPrinted() throws IOException {
+        String url = "http://shop:" + webPort;
+        run("add " + url + "/admin --status 200");
+        String withOtherPage = site.config();
+        assertThat(out(run("add " + url))).contains("shop:WEB");
+
+        assertThat(out(run("remove shop:" + webPort))).contains("removed the probe shop-WEB");
+        assertThat(site.config()).isEqualTo(withOtherPage).contains("/admin");
+    }
+
+    @Test
     void passwordOfAPageIsKeptInAFileAndNeverPrinted() throws IOException {
         String url = "http://ann:s3cret@shop:" + webPort + "/admin?token=t0ken";
         Path secret = site.home.resolve("secrets/shop-" + webPort + "-admin-url");

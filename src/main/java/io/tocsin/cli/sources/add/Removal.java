@@ -43,8 +43,10 @@ public final class Removal {
         if (address instanceof Address.Host host) {
             removeTargets(host, removed, notes, left);
         }
+        boolean namesTarget = !removed.isEmpty() || !left.isEmpty();
         for (ProbeSettings probe : settings.probes()) {
-            if (isOf(probe, address) && edit.entries(COLLECT, PROBES).containsKey(probe.name())) {
+            if ((isOf(probe, address) || !namesTarget && isShownAs(probe, address))
+                    && edit.entries(COLLECT, PROBES).containsKey(probe.name())) {
                 if (address instanceof Address.Page) {
                     notes.add(afterMove(probe));
                 }
@@ -84,6 +86,14 @@ public final class Removal {
         return address instanceof Address.Page page
                 ? page.isRequestedBy(probe)
                 : ((Address.Host) address).port() == 0 && probe.node().equalsIgnoreCase(address.host());
+    }
+
+    /** {@code add http://shop:8080} calls that page {@code shop:8080}, which reads like a target. */
+    private static boolean isShownAs(ProbeSettings probe, Address address) {
+        return address instanceof Address.Host host
+                && host.port() != 0
+                && probe.target() instanceof ProbeSettings.Http http
+                && new Address.Page(http.url()).shown().equals(host.shown());
     }
 
     private void removeTargets(Address.Host host, List<String> removed, List<String> notes, List<String> left) {
