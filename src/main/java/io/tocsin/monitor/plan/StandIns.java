@@ -81,7 +81,7 @@ public final class StandIns {
                 String before = life.tracking().paging().people().get(name);
                 if (before != null && recipients.isOnCall(name)) {
                     compare(audience, name, before);
-                } else if (recipients.isOnCall(name) && audience.severity() == Severity.CRITICAL) {
+                } else if (audience.severity() == Severity.CRITICAL) {
                     beginNow(audience, name);
                 }
             }
@@ -188,11 +188,15 @@ public final class StandIns {
         });
     }
 
-    /** Somebody who has taken over a call that is due later does not wait for that if a further name leads to them. */
+    /** A call that is due later, as one that somebody has taken over, does not wait if a further name leads to that receiver sooner. */
     private void beginNow(Audience audience, String name) {
+        if (waiting.isEmpty()) {
+            return;
+        }
         Audience methods = audience.named(name);
         waiting.forEach((receiver, wait) -> {
-            if (wait.from().isAfter(now) && methods.receivers().contains(receiver)) {
+            if (methods.receivers().contains(receiver)
+                    && now.plus(methods.delay(receiver)).isBefore(wait.due())) {
                 String detail = wait.person() + " is also notified for " + name;
                 additions.putIfAbsent(
                         receiver, new Notice(receiver, methods, new News(kind(audience), detail), Occasion.MOVED_UP));
