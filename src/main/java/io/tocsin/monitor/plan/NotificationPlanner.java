@@ -72,7 +72,12 @@ public final class NotificationPlanner {
     /** Adds the notices of all rows. */
     public void plan() {
         notices.stopReminders(hasPassedOn.or(any -> change.needsNoAction()));
-        life.tracking().heard().stream().filter(hasPassedOn).forEach(notices::countAsPaged);
+        // somebody who passes on a warning has yet to hear that it has become critical
+        life.tracking().heard().stream()
+                .filter(hasPassedOn)
+                .filter(one ->
+                        notices.lastWord(one).severity().compareTo(life.alert().severity()) >= 0)
+                .forEach(notices::countAsPaged);
         due.keySet().removeIf(hasPassedOn);
         tellOwnRoute();
         if (life.alert().open()) {
