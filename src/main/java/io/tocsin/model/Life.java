@@ -1,6 +1,5 @@
 package io.tocsin.model;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -42,27 +41,41 @@ public record Life(Alert alert, Tracking tracking, List<Because> because) {
         return !alert.open() && tracking.episode() != null && tracking.episode().awaitsReturn(now);
     }
 
-    /**
-     * Whether it has resolved, and an alert of its key that fired at an instant would take over its escalation, or the time for which its
-     * problem has come and gone. A restart has to read such an alert back.
-     */
-    public boolean mayBeContinued(Instant now) {
-        return awaitsReturn(now) || !alert.open() && historyToItsEnd().isStillCritical(now);
+    /** Whether an escalation waits in it for the problem to come back, however long ago that was interrupted. */
+    public boolean isInterrupted() {
+        return tracking.episode() != null && tracking.episode().interruption() != null;
     }
 
     /**
-     * The changes of state that it leaves to the next alert of its key, its own end included. If it ended acknowledged or silenced, the next
-     * failure counts as the first. For an alert that is open or has never fired, this is the history of its tracking.
+     * Whether it has resolved, and has left something to the next alert of its key: an escalation, or the time at which its problem began to
+     * come and go. A restart has to read such an alert back.
      */
-    public StateHistory historyToItsEnd() {
+    public boolean mayBeContinued() {
+        return !alert.open() && (isInterrupted() || wholeHistory().criticalSince() != null);
+    }
+
+    /** Whether what it {@linkplain #mayBeContinued() has left} still counts for an alert that fires at an instant. */
+    public boolean mayBeContinued(Instant now) {
+        return awaitsReturn(now) || !alert.open() && wholeHistory().isStillCritical(now);
+    }
+
+    /**
+     * The changes of state of its key, with its own firing and its end, which the tracking may leave out. The next failure counts as the first
+     * if it has ended acknowledged or silenced, or by a person or an edit of the rules.
+     */
+    public StateHistory wholeHistory() {
         StateHistory known = tracking.history();
-        if (alert.open() || alert.firedAt() == null) {
+        if (alert.firedAt() == null) {
             return known;
         }
         StateHistory all = known.changes().isEmpty() ? known.with(alert.firedAt(), alert.severity()) : known;
-        return (alert.acknowledged() || isSilenced() ? all.answered() : all)
-                .with(alert.resolution().at(), null)
-                .steady();
+        if (alert.open()) {
+            return all;
+        }
+        Resolution end = alert.resolution();
+        boolean answered =
+                alert.acknowledged() || isSilenced() || end.by() != null || end.basis() == Resolution.Basis.RULES;
+        return (answered ? all.answered() : all).with(end.at(), null).steady();
     }
 
     private boolean isSilenced() {
@@ -133,15 +146,10 @@ public record Life(Alert alert, Tracking tracking, List<Because> because) {
     }
 
     /**
-     * For how long a critical consequence had come and gone before this alert fired; zero for any other alert. The delay of a row counts that
-     * time, as a consequence has no escalation of its own that could keep it.
+     * When the problem of a consequence that comes and goes first became critical; null if it has not been critical lately, and for any other
+     * alert. The delay of a row counts from then, as a consequence has no escalation of its own that could keep that time.
      */
-    public Duration earlierFailures() {
-        Instant since = Suppression.isConsequence(alert) && alert.severity() == Severity.CRITICAL
-                ? tracking.history().criticalSince()
-                : null;
-        return since == null || !since.isBefore(alert.firedAt())
-                ? Duration.ZERO
-                : Duration.between(since, alert.firedAt());
+    public Instant firstFailure() {
+        return Suppression.isConsequence(alert) ? tracking.history().criticalSince() : null;
     }
 }

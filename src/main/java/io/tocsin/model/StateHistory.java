@@ -110,11 +110,17 @@ public record StateHistory(List<Change> changes, Instant since, Severity worst, 
     /** When it last ceased to be critical; null if it has not lately. An alert that has resolved from a state too old to be known counts as critical until then. */
     public Instant criticalUntil() {
         for (int i = changes.size() - 1; i >= 0; i--) {
-            if (i == 0 ? changes.get(0).severity == null : changes.get(i - 1).severity == Severity.CRITICAL) {
+            if (i == 0 ? beginsAfterCritical() : changes.get(i - 1).severity == Severity.CRITICAL) {
                 return changes.get(i).at;
             }
         }
         return null;
+    }
+
+    /** A long critical state is no longer among the changes when it falls to a warning, but its {@link #criticalSince} is still there. */
+    private boolean beginsAfterCritical() {
+        Severity first = changes.get(0).severity;
+        return first == null || first != Severity.CRITICAL && criticalSince != null;
     }
 
     /** Whether the state became worse at an instant. */

@@ -300,6 +300,7 @@ public final class ClusterMonitor implements AutoCloseable {
         session.saved().state().markAllChanged();
         session.saved().lasting().succeed(former.session.saved().lasting());
         parts.webhookKeys.storeAgain();
+        registry().storeAgain();
     }
 
     /** Runs a valid command, after every deadline that was due before it. */

@@ -115,7 +115,7 @@ final class MovedInstants {
                         tracking.escalatedTo(),
                         tracking.passedOver(),
                         replace(tracking.recovery()),
-                        replace(life.historyToItsEnd()),
+                        replace(life.wholeHistory()),
                         tracking.reportTo(),
                         reminders,
                         tracking.schedule().moved(this::replace),

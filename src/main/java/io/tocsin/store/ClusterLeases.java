@@ -218,8 +218,7 @@ final class ClusterLeases {
     /** Those of the last alerts of their keys that a return may continue, or that are about an outage. */
     private static List<Life> interrupted(List<Life> endedLast) {
         return endedLast.stream()
-                .filter(life -> life.mayBeContinued(life.alert().resolution().at())
-                        || io.tocsin.model.Outage.isAbout(life.alert()))
+                .filter(life -> life.mayBeContinued() || io.tocsin.model.Outage.isAbout(life.alert()))
                 .sorted(Life.OLDEST_FIRST)
                 .toList();
     }

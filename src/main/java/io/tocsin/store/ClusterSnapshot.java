@@ -24,7 +24,7 @@ import java.util.Map;
  * @param lifeFloor the most lives that any other key has had; its next life gets the number after this one
  * @param unreported alerts that ended during a maintenance and wait for the report about it
  * @param state the trends, windows and totals, as blocks of bytes by number; nobody may change the bytes
- * @param interrupted resolved alerts that a return {@linkplain Life#mayBeContinued may continue}, and those of the latest
+ * @param interrupted resolved alerts that a return {@linkplain Life#mayBeContinued() may continue}, and those of the latest
  *     {@link #MAX_OUTAGES} outages. Of several with one key, the latest counts
  * @param changes the changes of nodes whose alerts ended at most {@link #RECENT} before the newest end; may have open ones too
  * @param readings the newest reading of each series that outlasts a restart by its long time to live; some may be too old by now

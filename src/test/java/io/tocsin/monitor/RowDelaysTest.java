@@ -232,6 +232,43 @@ class RowDelaysTest extends SchedulesFixture {
     }
 
     @ParameterizedTest
+    @CsvSource({"2, 180", "2, -60", "5, 180", "5, -60"})
+    void delayLastsAsPlannedOverAJumpOfTheClockAndARestart(int minute, int jump) {
+        start(HEAD + "team=db,,,db,15m,never,\nteam=ops,,,ops,,never,\n", "db", "ops");
+        put(0, "server", "n1", "ops", CRITICAL);
+        put(1, "app", "n1", "db", CRITICAL);
+        if (minute > 3) {
+            put(3, "app", "n1", "db", 0);
+        }
+        assertThat(sent(minute)).containsExactly("0 ops FIRED server");
+        fixture.jumpClock(at(minute), (minute + jump) * 60, jump * 60);
+        fixture.restart(at(6 + jump));
+        put(7 + jump, "app", "n1", "db", 0);
+        put(9 + jump, "app", "n1", "db", CRITICAL);
+
+        assertThat(sent(30 + jump)).containsExactly(16 + jump + " db FIRED server");
+    }
+
+    /** Each pair of a rhythm is a value and the minutes for which it lasts. */
+    @ParameterizedTest
+    @CsvSource({"critical, 2 8 1 2, 31", "'', 1 1 2 8 0 3, 32", "'', 2 22 1 1 0 2, 31"})
+    void consequenceThatIsAWarningAtTimesReachesItsTeam(String severity, String rhythm, int paged) {
+        start(
+                HEAD + "team=db," + severity + ",,db,30m,never,\nteam=db,,,chat,,never,\nteam=ops,,,ops,,never,\n",
+                "db",
+                "chat",
+                "ops");
+        put(0, "server", "n1", "ops", CRITICAL);
+        String[] numbers = rhythm.split(" ");
+        for (int minute = 1, i = 0; minute <= paged; i = (i + 2) % numbers.length) {
+            put(minute, "app", "n1", "db", Integer.parseInt(numbers[i]));
+            minute += Integer.parseInt(numbers[i + 1]);
+        }
+
+        assertThat(sent(paged)).filteredOn(one -> one.contains(" db ")).containsExactly(paged + " db FIRED server");
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void delayBeginsAgainAfterAFailureThatWasAcknowledged(boolean restarts) {
         start(HEAD + "team=db,,,db,10m,never,\nteam=ops,,,ops,,never,\n", "db", "ops");

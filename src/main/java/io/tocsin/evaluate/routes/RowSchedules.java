@@ -25,15 +25,15 @@ public final class RowSchedules {
 
     private final RouteTable table;
     private final RowSettings settings;
-    private final Duration waited;
+    private final Instant firstFailure;
 
     /**
      * For the rows of a table, as a configuration reads them.
      *
-     * @param waited how much of each delay had passed when the alert fired
+     * @param firstFailure from when each delay counts if that is before the alert has fired or risen; may be null
      */
-    public RowSchedules(RouteTable table, RowSettings settings, Duration waited) {
-        this.waited = waited;
+    public RowSchedules(RouteTable table, RowSettings settings, Instant firstFailure) {
+        this.firstFailure = firstFailure;
         this.table = table;
         this.settings = settings;
     }
@@ -143,10 +143,9 @@ public final class RowSchedules {
         Instant applies = holdsSince(
                 alert, rows -> rows.stream().anyMatch(one -> one.key().equals(key)), schedule.origin(), now);
         boolean delayed = !target.delay().isZero();
-        Duration left = Collections.max(List.of(Duration.ZERO, target.delay().minus(waited)));
         Instant since = delayed
                 ? Collections.max(List.of(
-                        applies, delayStart(schedule.rise(), alert, key, now).plus(left)))
+                        applies, delayEnd(delayStart(schedule.rise(), alert, key, now), firstFailure, target.delay())))
                 : applies;
         if (delayed && (normal || since.isAfter(now))) {
             return new Schedule.Row(key, target.names(), since, Schedule.Row.NOTHING_DONE, Set.of(), true);
@@ -162,6 +161,17 @@ public final class RowSchedules {
         return !names.isEmpty() && spared.equals(names)
                 ? new Schedule.Row(key, target.names(), since, overdue, Set.of())
                 : new Schedule.Row(key, target.names(), since, Schedule.Row.NOTHING_DONE, spared);
+    }
+
+    /**
+     * When a delay ends that an alert begins at an instant.
+     *
+     * @param firstFailure shortens it if that is earlier, so that it may be over at once; may be null
+     */
+    public static Instant delayEnd(Instant start, Instant firstFailure, Duration delay) {
+        return firstFailure == null || firstFailure.isAfter(start)
+                ? start.plus(delay)
+                : Collections.max(List.of(start, firstFailure.plus(delay)));
     }
 
     /**

@@ -161,7 +161,7 @@ public final class EscalationPlanner {
                     ? schedule.withOrigin(route.levelSince)
                     : RowSchedules.ofEarlierRelease(route.alert(), route.escalatedTo, route.rows);
         }
-        return rowSchedules(route.life.earlierFailures())
+        return rowSchedules(route.life.firstFailure())
                 .follow(schedule, route.escalatedTo, route.alert(), route.rows, route.normal, now);
     }
 
@@ -185,7 +185,7 @@ public final class EscalationPlanner {
         }
         return own.schedule.origin() == null && own.level > 0
                 ? after
-                : rowSchedules(own.life.earlierFailures())
+                : rowSchedules(own.life.firstFailure())
                         .follow(
                                 own.schedule.withOrigin(after.origin()).withEscalated(escalated),
                                 own.escalatedTo,
@@ -197,11 +197,11 @@ public final class EscalationPlanner {
 
     /** As {@link RowSchedules#afterGap}. */
     public Schedule afterGap(Schedule schedule, Alert alert, Instant now) {
-        return rowSchedules(Duration.ZERO).afterGap(schedule, alert, now);
+        return rowSchedules(null).afterGap(schedule, alert, now);
     }
 
-    private RowSchedules rowSchedules(Duration waited) {
-        return new RowSchedules(session.rules().routes(), session.rowSettings(), waited);
+    private RowSchedules rowSchedules(Instant firstFailure) {
+        return new RowSchedules(session.rules().routes(), session.rowSettings(), firstFailure);
     }
 
     /**
@@ -408,8 +408,8 @@ public final class EscalationPlanner {
 
     /** From when the next level of the shipped escalation counts: not before hours or the end of a delay have made it apply. */
     public Instant shippedSince(Progress route, Instant now) {
-        Instant since = rowSchedules(Duration.ZERO)
-                .shippedSince(route.alert(), route.schedule.ends(), lastLevelOfRules(route), now);
+        Instant since =
+                rowSchedules(null).shippedSince(route.alert(), route.schedule.ends(), lastLevelOfRules(route), now);
         Instant announced = afterDelays(route);
         return announced != null && announced.isAfter(since) ? announced : since;
     }

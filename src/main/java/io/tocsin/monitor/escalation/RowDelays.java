@@ -2,6 +2,7 @@ package io.tocsin.monitor.escalation;
 
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowRouting;
+import io.tocsin.evaluate.routes.RowSchedules;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
@@ -70,7 +71,8 @@ public final class RowDelays {
         }
         Instant fired = life.alert().firedAt();
         return fired == null
-                || fired.plus(row.delay()).minus(life.earlierFailures()).isAfter(session.now());
+                || RowSchedules.delayEnd(fired, life.firstFailure(), row.delay())
+                        .isAfter(session.now());
     }
 
     private boolean knows(String name, Life life) {

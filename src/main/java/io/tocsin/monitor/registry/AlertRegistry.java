@@ -188,10 +188,10 @@ public final class AlertRegistry {
 
     /** A copy of the resolved alerts whose escalation waits for a return. */
     public List<Life> interruptedLives() {
-        return episodes.waiting().stream().filter(Episodes::isInterrupted).toList();
+        return episodes.waiting().stream().filter(Life::isInterrupted).toList();
     }
 
-    /** A copy of the resolved alerts that a return {@linkplain Life#mayBeContinued may continue}. */
+    /** A copy of the resolved alerts that a return {@linkplain Life#mayBeContinued() may continue}. */
     public List<Life> continuableLives() {
         return episodes.waiting();
     }
@@ -402,6 +402,12 @@ public final class AlertRegistry {
                 life.alert().key(),
                 (key, old) -> old.alert().id().equals(life.alert().id()) ? life : old);
         store(life);
+    }
+
+    /** Has all alerts stored whose times still run, so that a restart after a jump of the clock finds them as they were moved. */
+    public void storeAgain() {
+        List.copyOf(open.values()).forEach(this::store);
+        episodes.waiting().forEach(this::store);
     }
 
     /** Has an alert stored as it is, although no transition has changed it. */

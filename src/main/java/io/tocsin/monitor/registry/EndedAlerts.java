@@ -47,7 +47,7 @@ public final class EndedAlerts {
      * restart reads, and it begins again after a response.
      */
     void restore(Life last) {
-        StateHistory history = last.historyToItsEnd();
+        StateHistory history = last.wholeHistory();
         if (history.criticalSince() != null) {
             histories.put(last.alert().key(), history);
         }
@@ -65,7 +65,7 @@ public final class EndedAlerts {
             lapsedRevisions.put(alert.key(), alert.revision());
         } else {
             normalSince.put(alert.id(), life.tracking().clearSince());
-            remember(alert.key(), life.historyToItsEnd(), at);
+            remember(alert.key(), life.wholeHistory(), at);
         }
     }
 

@@ -54,22 +54,14 @@ final class Episodes {
             return;
         }
         forget(waiting.remove(alert.key()));
-        if (episode != null && (alert.open() || isInterrupted(life))) {
+        if (episode != null && (alert.open() || life.isInterrupted())) {
             keys.put(AlertKey.idPrefix(episode.firstId()), alert.key());
         } else {
             forget(life);
         }
-        if (!alert.open()
-                && (isInterrupted(life)
-                        || life.mayBeContinued(alert.resolution().at()))) {
+        if (life.mayBeContinued()) {
             waiting.put(alert.key(), life);
         }
-    }
-
-    /** Whether an alert has left an escalation for the next one of its key. */
-    static boolean isInterrupted(Life life) {
-        Episode episode = life.tracking().episode();
-        return episode != null && episode.interruption() != null;
     }
 
     private void forget(Life life) {

@@ -125,6 +125,7 @@ public final class SimulatedStore {
                 && alert.firedAt() != null
                 && !change.transitions().isEmpty()) {
             resolved.addLast(alert);
+            forgetInterruptionsOverAt(alert.resolution().at());
             Instant oldest = alert.resolution().at().minus(ClusterSnapshot.RECENT);
             while (!resolved.peekFirst().resolution().at().isAfter(oldest)) {
                 resolved.removeFirst();
@@ -146,12 +147,15 @@ public final class SimulatedStore {
         outages.remove(alert.key());
         if (!alert.open() && Outage.isAbout(alert)) {
             outages.put(alert.key(), life);
-        } else if (!alert.open() && life.mayBeContinued(alert.resolution().at())) {
+        } else if (life.mayBeContinued()) {
             interrupted.put(alert.key(), life);
-            Iterator<Life> oldest = interrupted.values().iterator();
-            while (!oldest.next().mayBeContinued(alert.resolution().at())) {
-                oldest.remove();
-            }
+        }
+    }
+
+    private void forgetInterruptionsOverAt(Instant now) {
+        Iterator<Life> oldest = interrupted.values().iterator();
+        while (oldest.hasNext() && !oldest.next().mayBeContinued(now)) {
+            oldest.remove();
         }
     }
 
