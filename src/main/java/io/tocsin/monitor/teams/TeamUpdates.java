@@ -342,10 +342,19 @@ public final class TeamUpdates {
                     && team.level() > team.schedule().ladder().behind();
             Set<String> first = members.firstEscalation;
             Alert sample = alerts.life(members.consequences.first()).alert();
-            boolean cannotWait =
-                    members.escalatesAtOnce && !cause.tracking().escalatedTo().containsAll(first);
+            boolean cannotWait = (members.escalatesAtOnce || isDeserted(sample))
+                    && !cause.tracking().escalatedTo().containsAll(first);
             return !alert.acknowledged()
                     && (begun || cannotWait || !ownLadder.containsAll(first) || !leadAlike(first, alert, sample));
+        }
+
+        /** Whether the default escalation stands in at once for a critical consequence, as none of its own people can be reached. */
+        private boolean isDeserted(Alert sample) {
+            return recipients.get().hasFailures()
+                    && sample.severity() == Severity.CRITICAL
+                    && recipients
+                            .get()
+                            .leadOnlyToUnreachable(session.concluded().routes(sample.id()), now);
         }
 
         private List<RowTarget> rows(String consequenceId) {
