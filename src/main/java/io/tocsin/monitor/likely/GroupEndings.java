@@ -16,9 +16,11 @@ import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.causes.LikelyLinks;
+import io.tocsin.monitor.coverage.ResponseCoverage;
 import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.silence.SilenceIndex;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -187,18 +189,27 @@ public final class GroupEndings implements AlertFollower {
     /** The consequences whose release will not reach the readers of their cause, as they are acknowledged or the hours of their row have ended. */
     private List<Life> releasedUnheard(Alert cause) {
         Set<String> ids = session.concluded().consequences(cause.id());
+        // a server that a lost quorum has kept may go on to an outage, which does not notify again
+        boolean handsOverLosses = !ids.isEmpty()
+                && cause.alertType().equals(SilenceIndex.QUORUM_LOST)
+                && alerts.openLives().stream().anyMatch(one -> SeveralNodes.isAboutSeveral(one.alert()));
         return ids.isEmpty() || SeveralNodes.isAboutSeveral(cause)
                 ? List.of()
                 : ids.stream()
                         .sorted()
                         .map(alerts::life)
-                        .filter(one -> one != null
-                                && Suppression.isConsequence(one.alert())
-                                && !one.alert().stale()
-                                && !SeveralNodes.isLoss(one.alert()))
-                        .filter(one -> one.alert().acknowledged()
-                                || !one.tracking().schedule().left().isEmpty())
+                        .filter(one -> one != null && Suppression.isConsequence(one.alert()))
+                        .filter(one ->
+                                handsOverLosses && one.alert().alertType().equals(ResponseCoverage.DEAD)
+                                        || isReleasedElsewhere(one))
                         .toList();
+    }
+
+    private static boolean isReleasedElsewhere(Life consequence) {
+        return !consequence.alert().stale()
+                && !SeveralNodes.isLoss(consequence.alert())
+                && (consequence.alert().acknowledged()
+                        || !consequence.tracking().schedule().left().isEmpty());
     }
 
     /** An acknowledged alert gets no new message after its silence, or after a cause that holds back the ended one too. */
