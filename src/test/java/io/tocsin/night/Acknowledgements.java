@@ -295,7 +295,8 @@ final class Acknowledgements {
                 || wasCalledAsAStandIn(ack, answered)
                 || manual.withConsequences(answered, given).stream()
                         .filter(other -> other.isCritical(given) && wasNamed(other, answered, given))
-                        // one that was acknowledged by itself affects no team
+                        // one that is silenced, or was acknowledged by itself, affects no team
+                        .filter(other -> !manual.standing(other, given).silenced())
                         .filter(other ->
                                 !other.isOpen(given - 1) || !other.at(given - 1).acknowledged())
                         .noneMatch(other -> manual.isOn(teamRoutes(answered, other, given), ack.receiver()));

@@ -502,6 +502,14 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     }
 
     @Test
+    void silenceThatHasEndedExcusesANewRouteOnlyAfterAResponse() {
+        assertFinds(
+                KeptNights.read("former-route-responds-during-a-silence"),
+                UNTOLD,
+                played -> played.acknowledgements.clear());
+    }
+
+    @Test
     void notBackYetStandsForAnAlertOnlyDuringTheWaitAfterTheRepair() {
         assertFinds(KeptNights.read("only-an-end-names-the-proxy"), UNTOLD, without(about("haproxy_backend_down")));
     }
