@@ -119,8 +119,9 @@ public record StateHistory(List<Change> changes, Instant since, Severity worst, 
 
     /** A long critical state is no longer among the changes when it falls to a warning, but its {@link #criticalSince} is still there. */
     private boolean beginsAfterCritical() {
-        Severity first = changes.get(0).severity;
-        return first == null || first != Severity.CRITICAL && criticalSince != null;
+        Change first = changes.get(0);
+        return first.severity == null
+                || first.severity != Severity.CRITICAL && criticalSince != null && criticalSince.isBefore(first.at);
     }
 
     /** Whether the state became worse at an instant. */

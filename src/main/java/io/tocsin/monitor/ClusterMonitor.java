@@ -300,7 +300,7 @@ public final class ClusterMonitor implements AutoCloseable {
         session.saved().state().markAllChanged();
         session.saved().lasting().succeed(former.session.saved().lasting());
         parts.webhookKeys.storeAgain();
-        registry().storeAgain();
+        registry().storeAgain(former.registry());
     }
 
     /** Runs a valid command, after every deadline that was due before it. */

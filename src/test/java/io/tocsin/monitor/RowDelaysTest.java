@@ -9,6 +9,7 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Tracking;
 import io.tocsin.model.Transition;
+import io.tocsin.monitor.port.Command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -247,6 +248,37 @@ class RowDelaysTest extends SchedulesFixture {
         put(9 + jump, "app", "n1", "db", CRITICAL);
 
         assertThat(sent(30 + jump)).containsExactly(16 + jump + " db FIRED server");
+    }
+
+    @Test
+    void consequenceThatBeginsAsAWarningIsNoReturnOfAnother() {
+        start(
+                HEAD + "team=db,critical,,db,,boss after 10m,\nteam=db,,,chat,,never,\nteam=ops,,,ops,,never,\n",
+                "db",
+                "ops",
+                "chat");
+        put(0, "switch", "s1", "ops", CRITICAL);
+        put(1, "server", "n1", "db", CRITICAL);
+        put(3, "server", "n1", "db", 0);
+        put(11, "server", "n2", "db", WARNING);
+        put(12, "server", "n2", "db", CRITICAL);
+
+        assertThat(sent(40)).filteredOn(one -> one.contains(" boss ")).containsExactly("22 boss ESCALATED switch");
+    }
+
+    @Test
+    void somebodyWhoPassesOnACauseThatHasRisenIsNotRungBack() {
+        start(HEAD + "team=db,,,ann,,bob after 60m,\nteam=ops,,,ops,,never,\n", "ops");
+        put(0, "server", "n1", "ops", WARNING);
+        put(1, "app", "n1", "db", WARNING);
+        ack(2, "server", "ann", "ann-phone", null);
+        put(8, "server", "n1", "ops", CRITICAL);
+        sent(10);
+        fixture.command(at(10), new Command.NextPerson(fixture.alert("server").id(), "ann", "bob").json());
+
+        assertThat(sent(30))
+                .anyMatch(one -> one.startsWith("10 bob-phone"))
+                .noneMatch(one -> one.contains("ann-phone"));
     }
 
     /** Each pair of a rhythm is a value and the minutes for which it lasts. */

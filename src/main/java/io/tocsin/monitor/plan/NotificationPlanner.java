@@ -72,11 +72,14 @@ public final class NotificationPlanner {
     /** Adds the notices of all rows. */
     public void plan() {
         notices.stopReminders(hasPassedOn.or(any -> change.needsNoAction()));
-        // somebody who passes on a warning has yet to hear that it has become critical
+        // somebody who passes on a warning has yet to hear that it has become critical, but is not rung back at once
         life.tracking().heard().stream()
                 .filter(hasPassedOn)
-                .filter(one ->
-                        notices.lastWord(one).severity().compareTo(life.alert().severity()) >= 0)
+                .filter(one -> due.containsKey(one)
+                        || notices.lastWord(one)
+                                        .severity()
+                                        .compareTo(life.alert().severity())
+                                >= 0)
                 .forEach(notices::countAsPaged);
         due.keySet().removeIf(hasPassedOn);
         tellOwnRoute();

@@ -193,6 +193,11 @@ public final class StandIns {
         if (waiting.isEmpty()) {
             return;
         }
+        // the step of a warning that waits for the morning is not brought forward by a row that has rung that phone
+        // already
+        if (!recipients.isOnCall(name) && audiences.stream().anyMatch(one -> one.isQuiet(name))) {
+            return;
+        }
         Audience methods = audience.named(name);
         waiting.forEach((receiver, wait) -> {
             if (methods.receivers().contains(receiver)

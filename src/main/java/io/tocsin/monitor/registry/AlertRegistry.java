@@ -404,10 +404,18 @@ public final class AlertRegistry {
         store(life);
     }
 
-    /** Has all alerts stored whose times still run, so that a restart after a jump of the clock finds them as they were moved. */
-    public void storeAgain() {
+    /**
+     * Has all alerts stored whose times still run, so that a restart after a jump of the clock finds them as they were moved.
+     *
+     * @param beforeJump the former registry, as the history keeps the times at which its resolved alerts have fired
+     */
+    public void storeAgain(AlertRegistry beforeJump) {
         List.copyOf(open.values()).forEach(this::store);
-        episodes.waiting().forEach(this::store);
+        Map<String, Alert> resolved = new HashMap<>();
+        beforeJump.continuableLives().forEach(life -> resolved.put(life.alert().id(), life.alert()));
+        continuableLives().stream()
+                .filter(life -> resolved.containsKey(life.alert().id()))
+                .forEach(life -> store(life.with(resolved.get(life.alert().id()))));
     }
 
     /** Has an alert stored as it is, although no transition has changed it. */
