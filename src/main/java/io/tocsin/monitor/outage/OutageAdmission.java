@@ -3,6 +3,7 @@ package io.tocsin.monitor.outage;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.OutageResponse;
+import io.tocsin.monitor.coverage.ResponseCoverage;
 import io.tocsin.monitor.registry.AlertRegistry;
 import java.time.Instant;
 import java.util.Collection;
@@ -29,7 +30,19 @@ record OutageAdmission(AlertRegistry alerts, NodeLosses losses, OutageResponses 
                 && (wasItsServer
                         || quietSince(outage) == null
                                 && !mayBeLaterThanWave(outage, loss)
-                                && !isLaterThanPage(outage, loss));
+                                && !isLaterThanPage(outage, loss)
+                                && !hasDiedHiddenAfterWave(outage, loss, now));
+    }
+
+    /**
+     * A server whose exporter has stopped with the wave was last heard then, however much later the machine has died. If a silence or another
+     * cause has kept it out of the outage, no message has counted it.
+     */
+    private boolean hasDiedHiddenAfterWave(TrackedOutage outage, Loss loss, Instant now) {
+        Instant waveEnd = outage.waveEnd(alertOf(outage));
+        return hasFiredAfter(loss.life(), waveEnd)
+                && loss.life().alert().alertType().equals(ResponseCoverage.DEAD)
+                && loss.life().alert().firedAt().isBefore(now);
     }
 
     /** An outage that returns before it has resolved has a new wave, but no new page that could name a further server. */
