@@ -192,7 +192,8 @@ final class AnswersStopTheirOwn implements Invariant {
                                     && call.alert().endedAt > alert.firedAt)
                     && (manual.mayBeStep(call, alert, step)
                             || isOnTheClockOfItsTeam(manual, call, step)
-                            || step.equals(route.steps().get(0)) && isStepOfANewCause(manual, call, alert)
+                            || isNextStep(alert, route, step, call.decidedAt())
+                                    && isStepOfANewCause(manual, call, alert)
                             || isTakenWithALaterStep(manual, call, route, step))) {
                 last = call.at();
                 asCause = !episode.contains(call.alert());
@@ -242,7 +243,14 @@ final class AnswersStopTheirOwn implements Invariant {
                                         && manual.wentTo(one, name)));
     }
 
-    /** A cause that escalates as it fires sends one message for both. As any of its steps, that stands for the first one of a team. */
+    private static boolean isNextStep(History alert, Route route, Row.Step step, int at) {
+        long taken = alert.revisions.stream()
+                .filter(one -> one.change() == ChangeKind.ESCALATED && one.at() < at)
+                .count();
+        return route.steps().indexOf(step) == 0 || route.steps().indexOf(step) == taken;
+    }
+
+    /** A cause that escalates as it fires sends one message for both. As any of its steps, that stands for the next one of a team. */
     private static boolean isStepOfANewCause(Manual manual, Message call, History alert) {
         return manual.mayCause(call.alert(), alert)
                 && call.decidedAt() == call.alert().firedAt

@@ -134,11 +134,12 @@ record RunningSteps(
             boolean isSeen = mayBeRestart && !isJustInterrupted(id);
             // each release pages those names again, so they are not woken for each return of the cause too
             boolean pagesAtEachRelease = own.level() > 0 && comesAndGoes() && episode.repeats();
-            if (!isSeen && !pagesAtEachRelease) {
+            if (!isSeen) {
                 // a row whose hours have begun again since then counts from that beginning
                 Schedule present =
                         escalations.afterGap(own.schedule(), alerts.life(id).alert(), now);
-                progress = progress.atLeast(new StepProgress(own.level(), own.levelSince(), present));
+                progress = progress.atLeast(new StepProgress(
+                        own.level(), own.levelSince(), pagesAtEachRelease ? present.withEscalated(Map.of()) : present));
             }
         }
         return progress.applyTo(team);
