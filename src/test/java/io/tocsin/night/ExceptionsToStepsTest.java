@@ -46,6 +46,27 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void callOfANewCauseStandsForTheNextStepOnlyForItsOwnPeople() {
+        assertFinds(KeptNights.read("quorum-returns-above-an-escalated-site"), MISSED, without(to("manager-phone")));
+    }
+
+    @Test
+    void stepIsOnlyTakenEarlyIfItReachesItsNewName() {
+        assertFinds(
+                KeptNights.read("step-for-a-dead-rota-and-its-lead-comes-at-once"),
+                MISSED,
+                without(to("shop-lead-phone")));
+    }
+
+    @Test
+    void releaseAfterALongCauseStillHasItsSteps() {
+        assertFinds(
+                KeptNights.read("cause-holds-an-alert-back-for-over-fifteen-minutes"),
+                "a returning problem misses a step",
+                without(to("ops-a-phone")));
+    }
+
+    @Test
     void stepWaitsOnlyForTheDelayOfItsRow() {
         rows.add(new Row(
                 Match.of("team", "db"),

@@ -558,11 +558,22 @@ final class Manual {
                 || call.at() >= fired + step.after()
                 || bringsTeamBack(call, step)
                 || isBroughtForward(call, alert)
+                || isBroughtForwardForAnother(call, alert, step)
                 || call.reminds()
                         && planned().stream()
                                 .anyMatch(one -> one.change() == ChangeKind.ESCALATED
                                         && one.alert() == call.alert()
                                         && one.at() == call.decidedAt());
+    }
+
+    /** A step that goes out with the first message for one of its names is taken for all of them. */
+    private boolean isBroughtForwardForAnother(Transcript.Message call, History alert, Row.Step step) {
+        return step.to().size() > 1
+                && !transcript.refusals.isEmpty()
+                && deliveries.attempts().stream()
+                        .filter(one -> one.alert() == call.alert() && one.decidedAt() == call.decidedAt())
+                        .anyMatch(one -> isBroughtForward(one, alert)
+                                && step.to().stream().anyMatch(name -> wentTo(one, name)));
     }
 
     /** If nobody can stand in for a person who cannot be reached, the next step goes out with the first message. */

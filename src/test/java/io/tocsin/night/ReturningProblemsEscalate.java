@@ -193,7 +193,10 @@ final class ReturningProblemsEscalate implements Invariant {
                             && calls.stream().noneMatch(call -> call.alert() == one));
         }
 
-        /** When a cause releases another critical alert of the same team, which then calls that team for itself. */
+        /**
+         * When a cause releases another critical alert of the same team, which then calls that team for itself, or this one after it has held it
+         * back for longer than an escalation waits.
+         */
         private NavigableSet<Integer> findHandOvers() {
             NavigableSet<Integer> times = new TreeSet<>();
             for (Message call : manual.transcript.messages) {
@@ -208,8 +211,20 @@ final class ReturningProblemsEscalate implements Invariant {
                                 manual.standing(episode.get(0), at).routes())) {
                     times.add(at);
                 }
+                if (NobodyElseIsNotified.isRelease(call) && episode.contains(other) && wasHeldBackForLong(other, at)) {
+                    times.add(at);
+                }
             }
             return times;
+        }
+
+        private boolean wasHeldBackForLong(History alert, int at) {
+            int from = at - 15 * Span.MINUTE - 1;
+            return alert.isOpen(from)
+                    && Suppression.isConsequence(alert.at(from))
+                    && alert.revisions.stream()
+                            .filter(one -> from < one.at() && one.at() < at)
+                            .allMatch(one -> Suppression.isConsequence(one.alert()));
         }
 
         private boolean wasReleased(History cause, int at) {
