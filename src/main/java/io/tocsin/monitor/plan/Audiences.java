@@ -96,15 +96,24 @@ public final class Audiences {
 
     /** Those from which the alert waits for an acknowledgement, the most severe first; none unless it fires and may notify. */
     public List<Audience> waiting() {
+        return unanswered(life.tracking().group().paused());
+    }
+
+    /**
+     * The same with the route of a follower that has escalated by itself. A problem that returns may be ahead of its leader, and then calls
+     * people for whom nobody else would find a stand-in.
+     */
+    List<Audience> calling() {
+        return unanswered(life.tracking().group().paused()
+                && life.tracking().escalatedTo().isEmpty());
+    }
+
+    private List<Audience> unanswered(boolean leftToLeader) {
         if (life.alert().state() != AlertState.FIRING || !life.phase().mayNotify()) {
             return List.of();
         }
         return Stream.concat(
-                        Stream.ofNullable(
-                                life.alert().escalationPaused()
-                                                || life.tracking().group().paused()
-                                        ? null
-                                        : own),
+                        Stream.ofNullable(life.alert().escalationPaused() || leftToLeader ? null : own),
                         teams.stream().filter(one -> one.team().waitsForAnswer()))
                 .sorted(MOST_SEVERE_FIRST)
                 .toList();

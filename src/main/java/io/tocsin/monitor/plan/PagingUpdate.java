@@ -44,7 +44,7 @@ public final class PagingUpdate {
         }
 
         Set<String> passedOver = new HashSet<>(old.passedOver());
-        for (Audience audience : notices.audiences.waiting()) {
+        for (Audience audience : notices.audiences.calling()) {
             for (String name : audience.names()) {
                 String person = recipients.isOnCall(name) ? recipients.person(name, audience.severity(), now) : null;
                 List<String> unreachable = recipients.unreachable(name, now);

@@ -65,7 +65,7 @@ public final class StandIns {
         this.notices = notices;
         this.life = notices.life;
         this.alert = life.alert();
-        this.audiences = notices.audiences.waiting();
+        this.audiences = notices.audiences.calling();
         this.recipients = notices.recipients;
 
         this.now = notices.now;
