@@ -34,8 +34,9 @@ import java.util.Set;
  * If a consequence that has paged by itself joins a team later, each step comes at the earlier of their two times.
  *
  * <p>The names in the steps that were taken hear of the new cause, because the outbox skips what still waits for an alert that is held back.
- * If the last of these steps is more than {@link Episode#LONGEST_GAP} ago, the team starts at level 0 instead: yesterday's call about a disk
- * is no reason to wake the boss at once for today's outage. A row that has taken no step yet keeps its times even then.
+ * If the last of these steps is more than {@link Episode#LONGEST_GAP} ago and no further one is ahead, the team starts at level 0 instead:
+ * yesterday's call about a disk is no reason to wake the boss at once for today's outage. A row that has taken no step yet keeps its
+ * times even then.
  */
 record RunningSteps(
         AlertRegistry alerts, ConsequenceIndex index, EscalationPlanner escalations, Life cause, Instant now) {
@@ -105,8 +106,8 @@ record RunningSteps(
     }
 
     /** A team with the times that consequences have brought from another cause, if those began first. */
-    AffectedTeam withInheritedTimes(AffectedTeam team, StepProgress brought) {
-        StepProgress inherited = stillRunning(brought);
+    AffectedTeam withInheritedTimes(AffectedTeam team, ConsequenceIndex.Team members) {
+        StepProgress inherited = stillRunning(members.inherited, members);
         boolean isEarlier = inherited != null
                 && team.ack() == null
                 && team.level() <= inherited.level()
@@ -126,7 +127,7 @@ record RunningSteps(
         }
         StepProgress progress = StepProgress.of(team);
         for (String id : members.joined) {
-            StepProgress own = stillRunning(interruptedSteps(id));
+            StepProgress own = stillRunning(interruptedSteps(id), members);
             if (own == null) {
                 continue;
             }
@@ -150,7 +151,7 @@ record RunningSteps(
      * may also be the own route of a switch or an outage which it has just begun to hold back.
      */
     Schedule scheduleOfCause(Schedule own, ConsequenceIndex.Team members) {
-        Schedule schedule = members.inherited == null ? own : withEarlierRows(own, members.inherited);
+        Schedule schedule = members.inherited == null ? own : withEarlierRows(own, members.inherited, members);
         if (!own.isAtItsStart(cause.alert().level())) {
             return schedule;
         }
@@ -160,11 +161,11 @@ record RunningSteps(
             if (steps != null && steps.schedule().isAtItsStart(steps.level()) && (isNew || isJustInterrupted(id))) {
                 Instant since =
                         Objects.requireNonNullElse(steps.schedule().ladder().since(), steps.levelSince());
-                schedule = withEarlierLadder(withEarlierRows(schedule, steps), since, members)
+                schedule = withEarlierLadder(withEarlierRows(schedule, steps, members), since, members)
                         .with(schedule.ends().atLeast(steps.schedule().ends()));
             }
         }
-        StepProgress inherited = stillRunning(members.inherited);
+        StepProgress inherited = stillRunning(members.inherited, members);
         return inherited != null && inherited.schedule().isAtItsStart(inherited.level())
                 ? withEarlierLadder(schedule, shippedSince(inherited, members), members)
                 : schedule;
@@ -195,8 +196,8 @@ record RunningSteps(
                 : own;
     }
 
-    private Schedule withEarlierRows(Schedule own, StepProgress inherited) {
-        StepProgress running = stillRunning(inherited);
+    private Schedule withEarlierRows(Schedule own, StepProgress inherited, ConsequenceIndex.Team members) {
+        StepProgress running = stillRunning(inherited, members);
         return running == null
                 ? own
                 : own.withRows(own.rows().stream()
@@ -224,7 +225,7 @@ record RunningSteps(
                 .allMatch(id -> alerts.life(id).tracking().episode().repeats());
         return members.consequences.stream()
                 .map(this::interruptedSteps)
-                .map(steps -> comesAndGoes ? steps : stillRunning(steps))
+                .map(steps -> comesAndGoes ? steps : stillRunning(steps, members))
                 .filter(steps -> steps != null && (comesAndGoes || !hasRun))
                 .min(Comparator.comparing(StepProgress::origin))
                 .map(steps -> steps.applyTo(team))
@@ -278,9 +279,9 @@ record RunningSteps(
                                 kept.level(), kept.levelSince(), kept.schedule().withEscalated(called)));
     }
 
-    /** What goes on of some steps: all if the last one is recent, or else the rows that have taken none yet. Null if nothing does. */
-    private StepProgress stillRunning(StepProgress steps) {
-        if (steps == null || isRecent(steps)) {
+    /** What goes on of some steps: all if the last one is recent or a further one is ahead, or else the rows that have taken none yet. Null if nothing does. */
+    private StepProgress stillRunning(StepProgress steps, ConsequenceIndex.Team members) {
+        if (steps == null || isRecent(steps) || isHalfway(steps, members)) {
             return steps;
         }
         List<Schedule.Row> ahead = steps.schedule().rows().stream()
@@ -289,6 +290,18 @@ record RunningSteps(
         return ahead.isEmpty()
                 ? null
                 : new StepProgress(0, now, Schedule.from(now).withRows(ahead));
+    }
+
+    /** Whether a row has taken a step, and has another one that it has never taken. */
+    private boolean isHalfway(StepProgress steps, ConsequenceIndex.Team members) {
+        return escalations.of(alerts.life(members.consequences.first())).rows().stream()
+                .anyMatch(target -> {
+                    Schedule.Row row = steps.schedule().row(target.key());
+                    return row != null
+                            && row.doneMillis() != Schedule.Row.NOTHING_DONE
+                            && target.steps().stream()
+                                    .anyMatch(step -> step.after().toMillis() > row.doneMillis());
+                });
     }
 
     private boolean isRecent(StepProgress steps) {

@@ -181,8 +181,7 @@ public final class TeamUpdates {
                     continue;
                 }
                 AffectedTeam team = steps.withInheritedTimes(
-                        before == null ? steps.begin(members, route) : before.as(members.key, route),
-                        members.inherited);
+                        before == null ? steps.begin(members, route) : before.as(members.key, route), members);
                 if (!runs) {
                     if (before == null) {
                         team = withFormerRowsOfCause(team);
