@@ -214,10 +214,14 @@ public final class AlertGroups {
         }
     }
 
-    /** A leader that ends within the delay of its row has paged nobody, so its follower waits only for its own delay. */
-    private static boolean isStillUnannounced(Life follower) {
+    /**
+     * A leader that ends within the delay of its row has paged nobody, so its follower waits only for its own delay. The same holds for two
+     * alerts that are routed to nobody until the hours of a row begin.
+     */
+    private boolean isStillUnannounced(Life follower) {
         Tracking tracking = follower.tracking();
-        return tracking.schedule().delayEnd() != null
+        return (tracking.schedule().delayEnd() != null
+                        || tracking.group().awaitedBy().isEmpty() && !leaders.notifiesSomebody(follower))
                 && tracking.schedule().rows().stream()
                         .flatMap(row -> row.names().stream())
                         .noneMatch(tracking.group().awaitedBy()::contains)

@@ -122,6 +122,11 @@ public final class Leaders {
         return routes.includes(leader, life);
     }
 
+    /** Whether the route of an alert has anybody but the log. */
+    boolean notifiesSomebody(Life life) {
+        return routes.notifiesSomebody(life);
+    }
+
     /** The ways from an alert to one that pages: each begins with an alert that it is linked to, and ends with the leader. */
     private Stream<List<Life>> candidates(Life life) {
         Stream<Life> linked = life.link().released()
