@@ -134,7 +134,8 @@ record RunningSteps(
             Episode episode = alerts.life(id).tracking().episode();
             boolean isSeen = mayBeRestart && !isJustInterrupted(id);
             // each release pages those names again, so they are not woken for each return of the cause too
-            boolean pagesAtEachRelease = own.level() > 0 && comesAndGoes() && episode.repeats();
+            boolean pagesAtEachRelease =
+                    own.level() > 0 && comesAndGoes() && episode.repeats() && !hasEndedSinceItsSteps(id);
             if (!isSeen) {
                 // a row whose hours have begun again since then counts from that beginning
                 Schedule present =
@@ -223,6 +224,8 @@ record RunningSteps(
         boolean wasReleased = members.consequences.stream()
                 .filter(id -> interruptedSteps(id) != null)
                 .allMatch(id -> alerts.life(id).tracking().episode().repeats());
+        boolean hasEnded =
+                members.consequences.stream().anyMatch(id -> interruptedSteps(id) != null && hasEndedSinceItsSteps(id));
         return members.consequences.stream()
                 .map(this::interruptedSteps)
                 .map(steps -> comesAndGoes ? steps : stillRunning(steps, members))
@@ -230,7 +233,7 @@ record RunningSteps(
                 .min(Comparator.comparing(StepProgress::origin))
                 .map(steps -> steps.applyTo(team))
                 // each release pages those names again, so they are not woken for each return of the cause too
-                .map(going -> comesAndGoes && (wasReleased || !isNewsTo(going))
+                .map(going -> comesAndGoes && !hasEnded && (wasReleased || !isNewsTo(going))
                         ? going.with(going.schedule().withEscalated(Map.of()))
                         : going)
                 .orElse(team);
@@ -253,6 +256,20 @@ record RunningSteps(
                 .interruption()
                 .at()
                 .isBefore(now);
+    }
+
+    /**
+     * Whether the steps of a consequence are those of an earlier alert, so that their people have last read that it has resolved. Only for one
+     * that has {@link #interruptedSteps}.
+     */
+    private boolean hasEndedSinceItsSteps(String consequenceId) {
+        Life life = alerts.life(consequenceId);
+        // an alert that is held back as it fires has only passed them on
+        return !life.tracking()
+                .episode()
+                .interruption()
+                .at()
+                .isAfter(life.alert().firedAt());
     }
 
     /** Null if the consequence has not escalated by itself lately. */
