@@ -184,7 +184,7 @@ final class AnswersStopTheirOwn implements Invariant {
                             || route.shippedSteps()
                             || call.at() >= route.hours().from())
                     && call.calls()
-                    && manual.wentTo(call, name)
+                    && (manual.wentTo(call, name) || standsInForAWarning(manual, call, name, alert, route))
                     && (episode.contains(call.alert())
                             || manual.mayCause(call.alert(), alert)
                             || Exemptions.withStandIns(manual, alert, Math.max(call.at(), alert.firedAt)).stream()
@@ -241,6 +241,21 @@ final class AnswersStopTheirOwn implements Invariant {
                                 .anyMatch(one -> one.alert() == call.alert()
                                         && one.decidedAt() == call.decidedAt()
                                         && manual.wentTo(one, name)));
+    }
+
+    /**
+     * A critical alert also tries a phone that has failed, but a warning goes to the next person of the rota alone. That takes the step for a
+     * cause which gets the row of this warning only later.
+     */
+    private static boolean standsInForAWarning(Manual manual, Message call, String name, History alert, Route route) {
+        Span then = new Span(call.decidedAt(), call.decidedAt());
+        return call.alert() == alert
+                && call.isCritical()
+                && !manual.standing(alert, call.decidedAt()).possibleRoutes().contains(route)
+                && manual.members(name).contains(Installation.person(call.receiver()))
+                && manual.members(name).stream()
+                        .anyMatch(person -> manual.leadsTo(name, Installation.phone(person), call.decidedAt())
+                                && manual.isUnreachable(person, then));
     }
 
     private static boolean isNextStep(History alert, Route route, Row.Step step, int at) {

@@ -404,6 +404,14 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void stepOfAWarningCountsForItsCauseOnlyIfTheStandInIsCalled() {
+        assertFinds(
+                KeptNights.read("stand-in-takes-the-step-of-a-warning"),
+                MISSED,
+                without(to("web-b-phone").and(about("node_failure"))));
+    }
+
+    @Test
     void stepToUnreachablePeopleCountsOnlyIfTheDefaultRoutingPages() {
         assertFinds(KeptNights.read("unreachable-rota-beside-a-chat"), "a step is missed", without(to("pagerduty")));
     }
