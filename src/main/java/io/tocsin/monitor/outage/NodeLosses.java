@@ -222,7 +222,10 @@ final class NodeLosses {
         return isFallingSilent(loss) || source != null && !source.heard() && !source.silent();
     }
 
-    /** Whether a server that is dead now had only stopped reporting at an instant. */
+    /**
+     * Whether a server that is dead now had at most stopped reporting at an instant. An outage counts such a server some seconds before its
+     * own alert fires, so the time of that alert does not matter.
+     */
     boolean hasDiedSince(Instant at, Loss loss) {
         Alert failure = loss.life().alert();
         return failure.alertType().equals(FAILURE)
@@ -230,8 +233,7 @@ final class NodeLosses {
                 && alertsOf(loss.node())
                         .map(Life::alert)
                         .filter(alert -> alert.alertType().equals(SILENCE) && alert.firedAt() != null)
-                        .anyMatch(silent -> !silent.firedAt().isAfter(at)
-                                && silent.firedAt().plus(ONE_DEATH).isBefore(failure.since()));
+                        .anyMatch(silent -> silent.firedAt().plus(ONE_DEATH).isBefore(failure.since()));
     }
 
     /** A loss as a message about its outage shows it: as a server that went down, or as one that stopped reporting. */
