@@ -148,6 +148,41 @@ record RunningSteps(
     }
 
     /**
+     * A team in which the people of each step that was taken know of the cause. They are spared a cause that comes and goes only while all
+     * consequences have paged them by themselves, as they would otherwise never hear of a further one.
+     */
+    AffectedTeam withSparedNames(AffectedTeam team, ConsequenceIndex.Team members) {
+        if (!comesAndGoes() || team.ack() != null || team.route().severity() != Severity.CRITICAL) {
+            return team;
+        }
+        Life sample = alerts.life(team.route().consequenceId());
+        Schedule schedule = team.schedule();
+        for (RowTarget target : escalations.of(sample).rows()) {
+            Schedule.Row row = schedule.row(target.key());
+            Set<String> taken = index.resolve(
+                    sample.alert(),
+                    target.steps().stream()
+                            .filter(step -> row != null && step.after().toMillis() <= row.doneMillis())
+                            .flatMap(step -> step.to().stream())
+                            .toList());
+            if (!taken.isEmpty()
+                    && Collections.disjoint(taken, schedule.escalated().keySet())
+                    && !members.consequences.stream().allMatch(this::hasEscalatedByItself)) {
+                schedule = schedule.escalatedTo(taken, team.levelSince());
+            }
+        }
+        return team.with(schedule);
+    }
+
+    /** Whether the present alert of a consequence had taken a step when a cause held it back. */
+    private boolean hasEscalatedByItself(String consequenceId) {
+        Life life = alerts.life(consequenceId);
+        return life.isInterrupted()
+                && life.tracking().episode().interruption().level() > 0
+                && !hasEndedSinceItsSteps(consequenceId);
+    }
+
+    /**
      * The schedule of the cause itself, in which the steps that it shares with a team count from when they began under another cause. That
      * may also be the own route of a switch or an outage which it has just begun to hold back.
      */
@@ -260,7 +295,7 @@ record RunningSteps(
 
     /**
      * Whether the steps of a consequence are those of an earlier alert, so that their people have last read that it has resolved. Only for one
-     * that has {@link #interruptedSteps}.
+     * that was interrupted.
      */
     private boolean hasEndedSinceItsSteps(String consequenceId) {
         Life life = alerts.life(consequenceId);

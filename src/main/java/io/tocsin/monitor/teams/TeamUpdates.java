@@ -203,6 +203,7 @@ public final class TeamUpdates {
                 }
                 Set<String> called = team.calledNames();
                 team = steps.withStepsOfJoined(team, members, runs && members.stored == null);
+                team = steps.withSparedNames(team, members);
                 // the people of a step that was taken under another alert have yet to hear of this one
                 if (before == null || team.level() > before.level() || !called.containsAll(team.calledNames())) {
                     tell(team, RouteEvent.Kind.AFFECTED, null);
