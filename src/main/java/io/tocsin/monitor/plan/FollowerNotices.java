@@ -117,6 +117,7 @@ public final class FollowerNotices {
                 && life.tracking().escalatedTo().isEmpty();
         return notice.skipped() == null
                 && notice.occasion() != Notice.Occasion.REQUEST
+                && !tellsOfAStandIn(notice)
                 && (notice.news().kind() != ChangeKind.ESCALATED
                         || life.tracking().group().paused())
                 && (notice.audience() == null || notice.audience().team() == null)
@@ -202,6 +203,11 @@ public final class FollowerNotices {
                                 && !told.messages()
                                         .getOrDefault(notice.receiver(), Instant.MIN)
                                         .isBefore(ended));
+    }
+
+    /** A follower that is ahead of its leader tries people whom that one has not, so no other message says that they cannot be reached. */
+    private boolean tellsOfAStandIn(Notice notice) {
+        return notice.occasion() == Notice.Occasion.REPLACEMENT && !notices.recipients.isPersonal(notice.receiver());
     }
 
     /** A follower whose acknowledgement has ended may have had no message since, so that its last one still reads as handled. */
