@@ -85,9 +85,7 @@ final class AnswersStopTheirOwn implements Invariant {
             History speakerNow = now == null ? null : manual.transcript.speaker(now, at);
             Map<Route, Integer> running = new HashMap<>();
             if (now != null && escalates(manual, acknowledgements, now, causesNow.keySet(), at)) {
-                boolean released = now == alert
-                        && Suppression.isConsequence(now.at(at - 1))
-                        && now.at(at).suppression() == null;
+                boolean released = now == alert && isReleased(now, at);
                 boolean goesOn = now == alert
                         && !released
                         && !pagesAfterARepair(manual, now, at)
@@ -95,8 +93,12 @@ final class AnswersStopTheirOwn implements Invariant {
                                 || speakerNow == speaker && Objects.equals(causesNow.get(speaker), causes.get(speaker))
                                 || changesItsCause(manual, now, speaker, speakerNow, at));
                 for (Route route : manual.standing(now, at).routes()) {
-                    int start =
-                            goesOn && runningSince.containsKey(route) ? runningSince.get(route) : at + route.delay();
+                    // a cause that is released starts from level 0, and with it the steps that it takes for its
+                    // consequences
+                    boolean restarts = isReleased(speakerNow, at) && hasStepsOf(manual, speakerNow, route, at);
+                    int start = goesOn && !restarts && runningSince.containsKey(route)
+                            ? runningSince.get(route)
+                            : at + route.delay();
                     // a group escalates by the steps of its leader, and a cause by its own where it has the same ones
                     boolean follows = speakerNow != speaker
                             && speakerNow != now
@@ -112,6 +114,10 @@ final class AnswersStopTheirOwn implements Invariant {
             causes = causesNow;
         }
         return Optional.empty();
+    }
+
+    private static boolean isReleased(History alert, int at) {
+        return Suppression.isConsequence(alert.at(at - 1)) && alert.at(at).suppression() == null;
     }
 
     /**
@@ -171,7 +177,8 @@ final class AnswersStopTheirOwn implements Invariant {
 
     /** When the next call of a step to a name is due; null if none is. */
     private static Span due(Manual manual, History alert, Route route, Row.Step step, String name, int since, int at) {
-        if (!manual.isAlwaysStaffed(name)) {
+        if (!manual.isAlwaysStaffed(name)
+                || step.every() == 0 && isLeftToTheDefaultRouting(manual, alert, route, new Span(since, at))) {
             return null;
         }
         List<History> episode = manual.episodes.of(alert);
@@ -228,11 +235,7 @@ final class AnswersStopTheirOwn implements Invariant {
         boolean reachesNobody = route.names().stream()
                 .flatMap(name -> manual.members(name).stream())
                 .allMatch(isUnreachable);
-        // beside a channel, the default routing applies without its escalation
-        boolean hasChannel = manual.standing(call.alert(), call.decidedAt()).routes().stream()
-                .flatMap(one -> one.receivers().stream())
-                .anyMatch(name -> name.endsWith("-chat") || name.equals("noc"));
-        Stream<String> defaults = hasChannel ? Stream.of("oncall", "pagerduty") : Stream.of("oncall");
+        Stream<String> defaults = defaultNames(manual, call.alert(), call.decidedAt());
         return people.contains(Installation.person(call.receiver()))
                 && people.stream().allMatch(isUnreachable)
                 && Stream.concat(laterNames, reachesNobody ? defaults : Stream.empty())
@@ -241,6 +244,30 @@ final class AnswersStopTheirOwn implements Invariant {
                                 .anyMatch(one -> one.alert() == call.alert()
                                         && one.decidedAt() == call.decidedAt()
                                         && manual.wentTo(one, name)));
+    }
+
+    /** Whether nobody of a row can be reached in a span, and the default routing was paged in their place by its beginning. */
+    private static boolean isLeftToTheDefaultRouting(Manual manual, History alert, Route route, Span span) {
+        List<String> people = route.names().stream()
+                .flatMap(name -> manual.members(name).stream())
+                .toList();
+        return !people.isEmpty()
+                && !route.shippedSteps()
+                && people.stream().allMatch(person -> manual.isUnreachable(person, span))
+                && manual.deliveries.attempts().stream()
+                        .filter(call -> call.at() <= span.from() + ThreePromises.PATIENCE)
+                        .filter(call -> call.alert() == alert || manual.mayCause(call.alert(), alert))
+                        .filter(call -> call.alert().isOpen(span.from()))
+                        .anyMatch(call ->
+                                defaultNames(manual, alert, span.from()).anyMatch(name -> manual.wentTo(call, name)));
+    }
+
+    /** Who stands in for a row that reaches nobody. Beside a channel, the default routing applies without its escalation. */
+    private static Stream<String> defaultNames(Manual manual, History alert, int at) {
+        boolean hasChannel = manual.standing(alert, at).routes().stream()
+                .flatMap(one -> one.receivers().stream())
+                .anyMatch(name -> name.endsWith("-chat") || name.equals("noc"));
+        return hasChannel ? Stream.of("oncall", "pagerduty") : Stream.of("oncall");
     }
 
     /**

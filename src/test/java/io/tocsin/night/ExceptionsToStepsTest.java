@@ -412,6 +412,22 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void unreachableRowIsExcusedFromItsStepOnlyIfTheDefaultRoutingPages() {
+        assertFinds(
+                KeptNights.read("hours-begin-again-for-an-unreachable-rota"),
+                MISSED,
+                without(to("ops-a-phone").or(to("ops-b-phone"))));
+    }
+
+    @Test
+    void stepsOfAReleasedCauseCountFromItsReleaseAtTheLatest() {
+        assertFinds(
+                KeptNights.read("outage-is-released-by-a-short-loss-of-the-network"),
+                MISSED,
+                later(90, to("ops-a-phone")));
+    }
+
+    @Test
     void stepToUnreachablePeopleCountsOnlyIfTheDefaultRoutingPages() {
         assertFinds(KeptNights.read("unreachable-rota-beside-a-chat"), "a step is missed", without(to("pagerduty")));
     }
