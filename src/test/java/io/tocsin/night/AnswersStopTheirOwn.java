@@ -193,7 +193,7 @@ final class AnswersStopTheirOwn implements Invariant {
                     && call.calls()
                     && (manual.wentTo(call, name) || standsInForAWarning(manual, call, name, alert, route))
                     && (episode.contains(call.alert())
-                            || manual.mayCause(call.alert(), alert)
+                            || manual.mayCause(call.alert(), alert) && call.alert().endedAt > episode.get(0).firedAt
                             || Exemptions.withStandIns(manual, alert, Math.max(call.at(), alert.firedAt)).stream()
                                             .anyMatch(one -> manual.mayShareAFault(call.alert(), one))
                                     && call.alert().endedAt > alert.firedAt)

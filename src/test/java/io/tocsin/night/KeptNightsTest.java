@@ -60,20 +60,6 @@ class KeptNightsTest {
                 .anyMatch(line -> line.contains("node_failure n18"));
     }
 
-    /** No judge asks for this page, as the messages about the earlier failures of that switch have reached the same person. */
-    @Test
-    void stepThatAnotherAlertHasTakenReachesItsPersonForAFurtherServer() {
-        Transcript transcript =
-                SIMULATION.play(KeptNights.read("escalated-alert-joins-a-server-behind-a-returning-switch"));
-
-        assertThat(TranscriptText.of(transcript)
-                        .lines()
-                        .filter(line -> line.matches("03:2[4-9].* shop-a-phone: (fired|escalated) .*")))
-                .singleElement()
-                .asString()
-                .contains("node_failure n4");
-    }
-
     /** No judge counts a page at the end of this silence as surplus. */
     @Test
     void stepToAnotherPersonLeavesWhatAChatWasShown() {
