@@ -59,6 +59,11 @@ public record Life(Alert alert, Tracking tracking, List<Because> because) {
         return awaitsReturn(now) || !alert.open() && wholeHistory().isStillCritical(now);
     }
 
+    /** Whether it has resolved with the record of a silence that was made from it, which goes on holding for a return. */
+    public boolean hasEndedUnderAResponse() {
+        return !alert.open() && tracking.responses().stream().anyMatch(one -> OutageResponse.isOfASilence(one.id()));
+    }
+
     /**
      * The changes of state of its key, with its own firing and its end, which the tracking may leave out. The next failure counts as the first
      * if it has ended acknowledged or silenced, or by a person or an edit of the rules.

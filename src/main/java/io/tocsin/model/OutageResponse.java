@@ -54,6 +54,11 @@ public record OutageResponse(
         return "silence " + silenceId;
     }
 
+    /** Whether an id is {@linkplain #idOfSilence that of a silence}. */
+    public static boolean isOfASilence(String id) {
+        return id.startsWith(idOfSilence(""));
+    }
+
     /**
      * Whom the loss of a server would reach.
      *

@@ -14,6 +14,7 @@ import io.tocsin.monitor.causes.InhibitionExpiry;
 import io.tocsin.monitor.causes.LikelyLinks;
 import io.tocsin.monitor.causes.SilencedNodes;
 import io.tocsin.monitor.causes.SuppressionFinder;
+import io.tocsin.monitor.coverage.EndedPlaces;
 import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.escalation.EscalationPlanner;
 import io.tocsin.monitor.escalation.OwnRows;
@@ -97,6 +98,7 @@ final class MonitorParts {
     final AffectedTeams affected;
     final AlertRouting routing;
     final Outages outages;
+    final EndedPlaces endedPlaces;
     final PageGuard guard;
     final RecoveryPlanner recoveries;
     final AlertNotifications notifications;
@@ -162,7 +164,9 @@ final class MonitorParts {
         LikelyLinks likely = new LikelyLinks(view, alerts::life, links, causes, flapping, evidence.passes());
         ConsequenceIndex index =
                 new ConsequenceIndex(view, alerts::life, causes::isHiddenForEverybody, delays, shown, recipients);
-        SeveralNodes several = new SeveralNodes(alerts, view, this::silences, index::routing, index::acksFor);
+        endedPlaces = new EndedPlaces(restored.interrupted());
+        SeveralNodes several =
+                new SeveralNodes(alerts, view, this::silences, index::routing, index::acksFor, endedPlaces);
         suppressions = new SuppressionFinder(
                 causes,
                 likely,

@@ -64,6 +64,10 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
                 .outages
                 .endedAlerts()
                 .forEach(life -> lives.put(life.alert().key(), life));
+        monitor.parts()
+                .endedPlaces
+                .alerts()
+                .forEach(life -> lives.put(life.alert().key(), life));
         monitor.registry()
                 .continuableLives()
                 .forEach(life -> lives.put(life.alert().key(), life));

@@ -16,6 +16,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -58,6 +59,11 @@ final class ClusterLeases {
             + " WHERE alert_type = '" + io.tocsin.model.Outage.ALERT_TYPE
             + "' AND cluster = ? AND resolved_at IS NOT NULL AND fired_at IS NOT NULL"
             + " ORDER BY resolved_at DESC LIMIT " + ClusterSnapshot.MAX_OUTAGES;
+
+    /** How far before the newest end a restart looks for a place that has ended under a silence. */
+    private static final Duration PLACES_FOR = Duration.ofDays(1);
+
+    private static final String ENDED_PLACES = ENDED + " AND alert_type IN ('nodes_silent', 'nodes_unreachable')";
 
     // the mark of a change is in the packed alert
     private static final String MAYBE_CHANGES =
@@ -148,6 +154,8 @@ final class ClusterLeases {
         long withinGap =
                 recent + ClusterSnapshot.RECENT.minus(Episode.LONGEST_GAP).toMillis() * 1000;
         Map<AlertKey, Ended> lastToEnd = lastToEnd(c, cluster, withinGap);
+        long placesSince = recent + ClusterSnapshot.RECENT.minus(PLACES_FOR).toMillis() * 1000;
+        StatementBatch.each(c, ENDED_PLACES, row -> keepIfLater(cluster, row, lastToEnd), cluster, placesSince);
         List<ClusterSnapshot.Fired> fired = fired(c, cluster, recent);
         List<StoredLife> maybeChanges = StatementBatch.query(c, MAYBE_CHANGES, StoredLife::new, cluster, recent);
         List<StoredLife> unreported = StatementBatch.query(c, UNREPORTED, StoredLife::new, cluster);
@@ -215,10 +223,12 @@ final class ClusterLeases {
                 .toList();
     }
 
-    /** Those of the last alerts of their keys that a return may continue, or that are about an outage. */
+    /** Those of the last alerts of their keys that a return may continue, that have left a silence, or that are about an outage. */
     private static List<Life> interrupted(List<Life> endedLast) {
         return endedLast.stream()
-                .filter(life -> life.mayBeContinued() || io.tocsin.model.Outage.isAbout(life.alert()))
+                .filter(life -> life.mayBeContinued()
+                        || life.hasEndedUnderAResponse()
+                        || io.tocsin.model.Outage.isAbout(life.alert()))
                 .sorted(Life.OLDEST_FIRST)
                 .toList();
     }

@@ -25,7 +25,7 @@ import java.util.Map;
  * @param unreported alerts that ended during a maintenance and wait for the report about it
  * @param state the trends, windows and totals, as blocks of bytes by number; nobody may change the bytes
  * @param interrupted resolved alerts that a return {@linkplain Life#mayBeContinued() may continue}, and those of the latest
- *     {@link #MAX_OUTAGES} outages. Of several with one key, the latest counts
+ *     {@link #MAX_OUTAGES} outages and of the places that {@linkplain Life#hasEndedUnderAResponse() have ended under a silence}. Of several with one key, the latest counts
  * @param changes the changes of nodes whose alerts ended at most {@link #RECENT} before the newest end; may have open ones too
  * @param readings the newest reading of each series that outlasts a restart by its long time to live; some may be too old by now
  */

@@ -270,8 +270,28 @@ abstract class StoreContract {
         assertThat(store.claim("main").interrupted()).containsExactly(last);
     }
 
+    @Test
+    void claimReturnsAPlaceThatHasEndedUnderASilenceInTheLastDay() {
+        long epoch = store.claim("main").epoch();
+        String silence = OutageResponse.idOfSilence("s");
+        Life silenced =
+                endedAfterAResponse(new AlertKey("main", "nodes_unreachable", "switch sw1"), 1, -80_000, silence);
+        Stream<Life> lives = Stream.of(
+                silenced,
+                endedAfterAResponse(new AlertKey("main", "nodes_unreachable", "switch sw2"), 1, -90_000, silence),
+                endedAfterAResponse(new AlertKey("main", "nodes_silent", "rack r1"), 1, -80_000, "ack ann"),
+                life("main", "n1", 1, 5, AlertState.RESOLVED, at(0), "m"));
+        done(store.commit(SampleTransactions.of(
+                "main", epoch, lives.map(one -> change(one)).toArray(Transaction.Change[]::new))));
+
+        assertThat(store.claim("main").interrupted()).containsExactly(silenced);
+    }
+
     private static Life endedOutage(String cluster, long number, long second) {
-        AlertKey key = new AlertKey(cluster, "nodes_down", "n1 and others");
+        return endedAfterAResponse(new AlertKey(cluster, "nodes_down", "n1 and others"), number, second, "ack \"ann\"");
+    }
+
+    private static Life endedAfterAResponse(AlertKey key, long number, long second, String responseId) {
         Alert alert = AlertBuilder.of(key, at(second))
                 .id(key.id(number))
                 .node(null)
@@ -280,7 +300,7 @@ abstract class StoreContract {
                 .resolution(new Resolution(at(second + 150), "back to normal", null))
                 .alert();
         OutageResponse response = new OutageResponse(
-                "ack \"ann\"",
+                responseId,
                 at(second + 20),
                 Set.of("n1", "n2"),
                 at(second),

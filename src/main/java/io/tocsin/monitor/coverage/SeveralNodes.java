@@ -41,6 +41,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -63,6 +64,7 @@ public final class SeveralNodes implements AlertFollower {
     private final Supplier<SilenceIndex> silences;
     private final Function<Alert, OutageResponse.Routing> routing;
     private final BiFunction<Life, Life, Set<Ack>> teamAcks;
+    private final EndedPlaces ended;
 
     /**
      * By id, when an alert was let go because a response does not cover it. It may escalate at once, and its next level may then reach only
@@ -82,7 +84,9 @@ public final class SeveralNodes implements AlertFollower {
             SessionView session,
             Supplier<SilenceIndex> silences,
             Function<Alert, OutageResponse.Routing> routing,
-            BiFunction<Life, Life, Set<Ack>> teamAcks) {
+            BiFunction<Life, Life, Set<Ack>> teamAcks,
+            EndedPlaces ended) {
+        this.ended = ended;
         this.alerts = alerts;
         this.session = session;
         this.silences = silences;
@@ -193,9 +197,7 @@ public final class SeveralNodes implements AlertFollower {
                         .toList());
         // a response without a record is from 0.2.0, and covers what it has held back so far
         boolean isCovered = holding.stream()
-                .allMatch(id -> answered.tracking().responses().stream()
-                        .filter(one -> one.id().equals(id))
-                        .findFirst()
+                .allMatch(id -> Optional.ofNullable(ended.response(answered, id))
                         .map(one -> ResponseCoverage.covers(one, candidate))
                         .orElse(isHeldBy(alert, direct) || Outage.isAbout(answered.alert())));
         if (!isCovered && isHeldBy(alert, direct)) {
@@ -241,18 +243,23 @@ public final class SeveralNodes implements AlertFollower {
         Set<String> ids = new TreeSet<>();
         Stream.concat(Stream.ofNullable(cause.alert().ack()), ofTeams)
                 .forEach(ack -> ids.add(OutageResponse.idOfAck(ack.by())));
-        Stream.ofNullable(silenceMadeFrom(cause.alert(), now))
-                .forEach(one -> ids.add(OutageResponse.idOfSilence(one.id())));
+        Stream.ofNullable(silenceMadeFrom(cause, now)).forEach(one -> ids.add(OutageResponse.idOfSilence(one.id())));
         return ids;
     }
 
-    /** A silence that names a rack before it is lost announces work there, and covers all of it. Null if there is no other. */
-    private Silence silenceMadeFrom(Alert cause, Instant now) {
+    /**
+     * The silence that holds a cause back, if that was made from it or from an earlier alert about its place; otherwise null. One that names
+     * a rack before it is lost announces work there, and covers all of it.
+     */
+    private Silence silenceMadeFrom(Life life, Instant now) {
+        Alert cause = life.alert();
         return !isSilenced(cause)
                 ? null
                 : silences.get().naming(cause.key(), cause.id(), now).stream()
                         .filter(one -> one.id().equals(cause.suppression().id())
-                                && !one.updatedAt().isBefore(cause.since()))
+                                && (!one.updatedAt().isBefore(cause.since())
+                                        || isPlace(cause)
+                                                && ended.response(life, OutageResponse.idOfSilence(one.id())) != null))
                         .findFirst()
                         .orElse(null);
     }
@@ -306,6 +313,9 @@ public final class SeveralNodes implements AlertFollower {
     /** Records the responses to a place that are new, and forgets those that have ended. */
     @Override
     public void changed(Decision.Changed changed, Life stored, Cause trigger, Instant now) {
+        if (isPlace(stored.alert()) && !stored.alert().open() && stored.alert().firedAt() != null) {
+            ended.add(stored);
+        }
         Life cause = isPlace(stored.alert()) ? alerts.life(stored.alert().id()) : null;
         if (cause == null || cause.alert().state() == AlertState.PENDING) {
             return;
@@ -318,12 +328,14 @@ public final class SeveralNodes implements AlertFollower {
                 now);
         List<OutageResponse> responses = new ArrayList<>(cause.tracking().responses());
         responses.removeIf(one -> !standing.remove(one.id()));
-        Silence silence = silenceMadeFrom(cause.alert(), now);
+        Silence silence = silenceMadeFrom(cause, now);
         for (String id : standing) {
             boolean isLimited = silence != null
                     && id.equals(OutageResponse.idOfSilence(silence.id()))
                     && !silence.accountMatchers().isEmpty();
-            responses.add(given(id, cause, isLimited ? List.of(silence.accountMatchers()) : List.of(), null, null));
+            responses.add(Objects.requireNonNullElseGet(
+                    ended.response(cause, id),
+                    () -> given(id, cause, isLimited ? List.of(silence.accountMatchers()) : List.of(), null, null)));
         }
         store(cause, responses);
     }

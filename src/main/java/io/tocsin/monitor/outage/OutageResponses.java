@@ -305,7 +305,7 @@ public final class OutageResponses {
                 .map(ack -> OutageResponse.idOfAck(ack.by()))
                 .collect(Collectors.toSet());
         return outage.responses.stream()
-                .filter(one -> one.id().startsWith(OutageResponse.idOfSilence("")) || ofItsTeam.contains(one.id()))
+                .filter(one -> OutageResponse.isOfASilence(one.id()) || ofItsTeam.contains(one.id()))
                 .toList();
     }
 

@@ -60,7 +60,7 @@ public final class SimulatedStore {
         from.unreported().forEach(life -> unreported.put(life.alert().id(), life));
         from.recovered().forEach(life -> recovered.put(life.alert().id(), life));
         from.interrupted()
-                .forEach(life -> (Outage.isAbout(life.alert()) ? outages : interrupted)
+                .forEach(life -> (outlastsTheGap(life) ? outages : interrupted)
                         .put(life.alert().key(), life));
         lives.putAll(from.lives());
         from.sources().forEach(source -> sources.put(source.name(), source));
@@ -145,11 +145,15 @@ public final class SimulatedStore {
         }
         interrupted.remove(alert.key());
         outages.remove(alert.key());
-        if (!alert.open() && Outage.isAbout(alert)) {
+        if (outlastsTheGap(life)) {
             outages.put(alert.key(), life);
         } else if (life.mayBeContinued()) {
             interrupted.put(alert.key(), life);
         }
+    }
+
+    private static boolean outlastsTheGap(Life life) {
+        return !life.alert().open() && Outage.isAbout(life.alert()) || life.hasEndedUnderAResponse();
     }
 
     private void forgetInterruptionsOverAt(Instant now) {
