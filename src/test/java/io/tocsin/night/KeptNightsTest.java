@@ -60,6 +60,17 @@ class KeptNightsTest {
                 .anyMatch(line -> line.contains("node_failure n18"));
     }
 
+    /** No judge counts a page for the silence of these servers as surplus. */
+    @Test
+    void silencedSwitchStaysQuietWhenItReturnsWithTheSameServers() {
+        Transcript transcript = SIMULATION.play(KeptNights.read("silenced-switch-of-a-configured-cluster-returns"));
+
+        assertThat(TranscriptText.of(transcript).lines().filter(line -> line.contains("pagerduty: fired")))
+                .singleElement()
+                .asString()
+                .startsWith("03:05");
+    }
+
     /** No judge counts a page at the end of this silence as surplus. */
     @Test
     void stepToAnotherPersonLeavesWhatAChatWasShown() {

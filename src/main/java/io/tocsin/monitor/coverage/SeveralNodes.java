@@ -35,6 +35,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
@@ -198,12 +199,21 @@ public final class SeveralNodes implements AlertFollower {
         // a response without a record is from 0.2.0, and covers what it has held back so far
         boolean isCovered = holding.stream()
                 .allMatch(id -> Optional.ofNullable(ended.response(answered, id))
-                        .map(one -> ResponseCoverage.covers(one, candidate))
+                        .map(one -> ResponseCoverage.covers(one, candidate) || summarizesWhatWasShown(alert, one))
                         .orElse(isHeldBy(alert, direct) || Outage.isAbout(answered.alert())));
         if (!isCovered && isHeldBy(alert, direct)) {
             releasedAt.put(alert.id(), now);
         }
         return isCovered;
+    }
+
+    /** The silence of a rack turns critical only minutes after its page, and adds nothing for somebody who was shown all its servers as dead. */
+    private boolean summarizesWhatWasShown(Alert alert, OutageResponse response) {
+        Collection<String> nodes = isPlace(alert) && response.shown() != null ? session.nodesOf(alert) : List.of();
+        return !nodes.isEmpty()
+                && nodes.stream()
+                        .map(node -> ResponseCoverage.server(ResponseCoverage.DEAD, node, alert.severity()))
+                        .allMatch(response.shown()::contains);
     }
 
     /** When the present wave began, in whole seconds. An alert that flaps has a new one with each return. */
@@ -248,7 +258,7 @@ public final class SeveralNodes implements AlertFollower {
     }
 
     /**
-     * The silence that holds a cause back, if that was made from it or from an earlier alert about its place; otherwise null. One that names
+     * The silence that holds a cause back, if that was made from it or from an earlier alert of its key; otherwise null. One that names
      * a rack before it is lost announces work there, and covers all of it.
      */
     private Silence silenceMadeFrom(Life life, Instant now) {
@@ -258,8 +268,7 @@ public final class SeveralNodes implements AlertFollower {
                 : silences.get().naming(cause.key(), cause.id(), now).stream()
                         .filter(one -> one.id().equals(cause.suppression().id())
                                 && (!one.updatedAt().isBefore(cause.since())
-                                        || isPlace(cause)
-                                                && ended.response(life, OutageResponse.idOfSilence(one.id())) != null))
+                                        || ended.response(life, OutageResponse.idOfSilence(one.id())) != null))
                         .findFirst()
                         .orElse(null);
     }
