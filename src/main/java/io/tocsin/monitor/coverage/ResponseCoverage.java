@@ -7,6 +7,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Source;
 import io.tocsin.silence.AccountScope;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,9 @@ public final class ResponseCoverage {
 
     /** The type under which a server is shown that answers, but sends no data. */
     public static final String SILENT = "node_silent";
+
+    /** The data of a server that dies may be missed this long before its checks fail. */
+    private static final Duration ONE_DEATH = Duration.ofSeconds(90);
 
     private ResponseCoverage() {}
 
@@ -86,6 +90,18 @@ public final class ResponseCoverage {
     public static boolean lists(Set<ShownAlert> shown, String node) {
         return node != null
                 && Stream.of(DEAD, SILENT).anyMatch(type -> wasShown(shown, server(type, node, Severity.INFO)));
+    }
+
+    /**
+     * Whether two alerts about one server say that it has first stopped reporting, and has died only after an instant. An outage counts a
+     * silent server some seconds before its own alert fires, so that alert may be later than the instant too.
+     */
+    public static boolean hasDiedSince(Instant at, Alert silence, Alert death) {
+        return silence.alertType().equals(SILENT)
+                && death.alertType().equals(DEAD)
+                && death.since().isAfter(at)
+                && silence.firedAt() != null
+                && silence.firedAt().plus(ONE_DEATH).isBefore(death.since());
     }
 
     private static boolean wasShown(Set<ShownAlert> shown, ShownAlert alert) {

@@ -426,21 +426,33 @@ public final class SeveralNodes implements AlertFollower {
                 .filter(one ->
                         shown.contains(ShownAlert.of(one)) || isLoss(one) && ResponseCoverage.lists(shown, one.node()))
                 .forEach(one -> routings.add(routing.apply(one)));
-        shown.addAll(stillAnswering());
+        shown.addAll(stillAnswering(shownAt));
         return new OutageResponse(id, shownAt, Set.of(), waveOf(cause), routings, matchers, shown);
     }
 
-    /** The servers that send no data but still answer. They are recorded with a response, so that their death does not pass for the rest of its wave. */
-    public List<ShownAlert> stillAnswering() {
+    /**
+     * The servers that send no data but still answer. They are recorded with a response, so that their death does not pass for the rest of its
+     * wave.
+     *
+     * @param shownAt the time of the message to which somebody responds, as those count too that have died since; null for now
+     */
+    public List<ShownAlert> stillAnswering(Instant shownAt) {
         return alerts.openLives().stream()
                 .map(Life::alert)
                 .filter(alert -> alert.alertType().equals(ResponseCoverage.SILENT) && alert.node() != null)
                 .filter(alert -> {
                     Source source = session.sources().node(alert.node());
-                    return source != null && !source.heard() && !source.silent();
+                    return source != null && !source.heard() && !source.silent()
+                            || shownAt != null && hasDiedSince(shownAt, alert);
                 })
                 .map(alert -> ResponseCoverage.server(ResponseCoverage.SILENT, alert.node(), Severity.INFO))
                 .toList();
+    }
+
+    private boolean hasDiedSince(Instant at, Alert silence) {
+        return session.alertsAbout(silence.node()).stream()
+                .map(alerts::life)
+                .anyMatch(life -> life != null && ResponseCoverage.hasDiedSince(at, silence, life.alert()));
     }
 
     private boolean hadAlertBy(String node, Instant at) {

@@ -22,7 +22,6 @@ import io.tocsin.model.Standing;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.coverage.ResponseCoverage;
 import io.tocsin.monitor.coverage.SeveralNodes;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,9 +51,6 @@ final class NodeLosses {
     private static final String SILENCE = "node_silent";
     private static final Set<String> LOSSES = Set.of(FAILURE, SILENCE);
     private static final Set<String> CHECKS = Set.of("health_check_failed", "health_check_timeout");
-
-    /** The data of a server that dies may be missed this long before its checks fail. */
-    private static final Duration ONE_DEATH = Duration.ofSeconds(90);
 
     private final SessionView session;
     private final Function<String, Life> open;
@@ -222,18 +218,11 @@ final class NodeLosses {
         return isFallingSilent(loss) || source != null && !source.heard() && !source.silent();
     }
 
-    /**
-     * Whether a server that is dead now had at most stopped reporting at an instant. An outage counts such a server some seconds before its
-     * own alert fires, so the time of that alert does not matter.
-     */
+    /** Whether a server that is dead now had at most stopped reporting at an instant. */
     boolean hasDiedSince(Instant at, Loss loss) {
-        Alert failure = loss.life().alert();
-        return failure.alertType().equals(FAILURE)
-                && failure.since().isAfter(at)
-                && alertsOf(loss.node())
-                        .map(Life::alert)
-                        .filter(alert -> alert.alertType().equals(SILENCE) && alert.firedAt() != null)
-                        .anyMatch(silent -> silent.firedAt().plus(ONE_DEATH).isBefore(failure.since()));
+        return alertsOf(loss.node())
+                .anyMatch(one -> ResponseCoverage.hasDiedSince(
+                        at, one.alert(), loss.life().alert()));
     }
 
     /** A loss as a message about its outage shows it: as a server that went down, or as one that stopped reporting. */

@@ -186,7 +186,7 @@ public final class OutageResponses {
         Severity severity = life == null
                 ? Objects.requireNonNullElse(outage.severity, Severity.CRITICAL)
                 : life.alert().severity();
-        Set<ShownAlert> shown = new HashSet<>(several.stillAnswering());
+        Set<ShownAlert> shown = new HashSet<>(several.stillAnswering(asOf));
         for (String node : nodes) {
             Loss loss = outage.down.contains(node) ? losses.of(node, now) : null;
             String type = outage.answering ? ResponseCoverage.SILENT : ResponseCoverage.DEAD;
