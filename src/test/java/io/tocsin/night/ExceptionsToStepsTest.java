@@ -428,6 +428,14 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     }
 
     @Test
+    void colleagueOfACauseHasAStandInWhenTheStepOfTheirTeamIsDue() {
+        assertFinds(
+                KeptNights.read("levels-of-a-switch-call-an-unreachable-colleague"),
+                "the next person is not tried",
+                without(to("shop-b-phone")));
+    }
+
+    @Test
     void stepToUnreachablePeopleCountsOnlyIfTheDefaultRoutingPages() {
         assertFinds(KeptNights.read("unreachable-rota-beside-a-chat"), "a step is missed", without(to("pagerduty")));
     }

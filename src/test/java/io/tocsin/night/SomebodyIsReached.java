@@ -2,6 +2,7 @@ package io.tocsin.night;
 
 import static io.tocsin.night.ThreePromises.PATIENCE;
 
+import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.night.Manual.Route;
@@ -83,16 +84,21 @@ final class SomebodyIsReached implements Invariant {
 
         /**
          * A colleague to whom an alert was passed does not stand for their rota while somebody else is on call for it. The request to
-         * take over a cause is no step of the teams that it affects either.
+         * take over a cause is no step of the teams that it affects either, and neither are the later levels of that cause.
          */
         private boolean isOnlyCalledByName(Message refusal, History alert, String person, String rota) {
             boolean isOffDuty = !manual.leadsTo(rota, Installation.phone(person), refusal.decidedAt());
+            boolean isOfItsOwnRoute = refusal.alert().revisions.stream()
+                    .anyMatch(one -> one.at() == refusal.decidedAt()
+                            && (one.change() == ChangeKind.ESCALATED || one.change() == ChangeKind.ACK_EXPIRED));
             return manual.transcript.passedOn.stream()
                     .filter(pass ->
                             pass.to().equals(person) && manual.passed(pass).anyMatch(refusal.alert()::equals))
                     .anyMatch(pass -> isOffDuty
                             ? pass.at() <= refusal.decidedAt()
-                            : pass.at() == refusal.decidedAt() && refusal.alert() != alert);
+                            : refusal.alert() != alert
+                                    && (pass.at() == refusal.decidedAt()
+                                            || pass.at() < refusal.decidedAt() && isOfItsOwnRoute));
         }
 
         /** Whether the last attempt of a further method was refused too. Its person then has a stand-in, and the method keeps its turn. */
