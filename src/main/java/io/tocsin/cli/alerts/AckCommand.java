@@ -91,10 +91,14 @@ public final class AckCommand extends RemoteCommand {
         String over = Json.text(alert, "state").equals("resolved")
                 ? "; it has resolved, and if it comes back its escalation starts from the beginning"
                 : "";
+        boolean unchanged = alert.path("unchanged").asBoolean();
         reply.changedAlert(
                 alert,
-                alert.path("unchanged").asBoolean() ? "no change, already acknowledged" : "acknowledged",
+                unchanged ? "no change, already acknowledged" : "acknowledged",
                 "by " + Json.text(alert, "acknowledged_by") + (until.isEmpty() ? "" : " until " + until) + only + over);
+        if (unchanged && !message.isBlank() && !message.equals(Json.text(alert, "ack_message"))) {
+            reply.warn("your note was not saved; add it with ./tocsin note " + id + " -m TEXT");
+        }
         AlertSelection.printCovered(List.of(alert), reply);
         return 0;
     }

@@ -184,6 +184,9 @@ class HandBackIT {
 
         assertThat(tocsin.run("ack", id, "--by", "eve").out()).doesNotContain("no change");
         assertThat(tocsin.run("ack", id, "--by", "eve").out()).contains("no change, already acknowledged");
+        assertThat(tocsin.run("ack", id, "--by", "eve").err()).doesNotContain("note");
+        assertThat(tocsin.run("ack", id, "--by", "eve", "-m", "on it").err())
+                .contains("your note was not saved; add it with ./tocsin note " + id);
         assertThat(page.locator("[data-act=unack]")).isVisible();
         page.click("[data-act=escalate]");
         page.selectOption("dialog select", "cem");
