@@ -97,7 +97,7 @@ class HandBackIT {
                 rules.toString(),
                 tocsin.data().resolve("recordings").toString());
         assertThat(replay.code()).as(replay.all()).isZero();
-        assertThat(replay.all()).as("only the second withdrawal is refused").contains("1 of 13 acknowledgements");
+        assertThat(replay.all()).as("only the second withdrawal is refused").contains("1 of 15 acknowledgements");
     }
 
     @Test
