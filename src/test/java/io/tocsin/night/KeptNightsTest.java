@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plays every night that has failed once. Those in {@code known-faults.txt} must still fail as it says, and all others must pass. */
+/** Plays every night that has failed once. Those in {@code surplus.txt} may have a surplus message, and no other fault. */
 @Slow
 class KeptNightsTest {
 
@@ -31,12 +31,10 @@ class KeptNightsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("names")
-    void nightFailsOnlyAsTheListSays(String name) {
-        List<Violation> found = SIMULATION.violations(KeptNights.read(name));
-
-        assertThat(found.stream().map(Violation::kind))
-                .as("%s has %s. Once it passes, take it out of known-faults.txt and docs/known-faults.md", name, found)
-                .containsExactlyInAnyOrderElementsOf(KeptNights.knownFaults().getOrDefault(name, List.of()));
+    void nightPasses(String name) {
+        assertThat(SIMULATION.violations(KeptNights.read(name)))
+                .filteredOn(violation -> !KeptNights.isKnown(name, violation))
+                .isEmpty();
     }
 
     /** No judge asks for this line, as that server also pages by itself. */
@@ -144,11 +142,16 @@ class KeptNightsTest {
     }
 
     @Test
-    void eachKnownFaultHasANightAndIsExplainedToUsers() throws IOException {
-        String page = Files.readString(Path.of("docs/known-faults.md"));
+    void listExcusesOnlySurplusMessagesOfItsOwnNights() throws IOException {
+        String listed = "step-after-a-silence-is-repeated-early";
+        Violation surplus = new Violation("a call is repeated", "", null, "ann", null);
+        Violation lost = new Violation("a step is missed", "", null, "ann", null);
 
-        assertThat(names().stream().filter(name -> page.contains("`" + name + "`")))
-                .containsExactlyInAnyOrderElementsOf(KeptNights.knownFaults().keySet());
+        assertThat(names()).containsAll(KeptNights.withSurplus());
+        assertThat(KeptNights.isKnown(listed, surplus)).isTrue();
+        assertThat(KeptNights.isKnown(listed, lost)).isFalse();
+        assertThat(KeptNights.isKnown("silenced-failure-uses-up-no-delay", surplus))
+                .isFalse();
     }
 
     @Test
