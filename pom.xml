@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.tocsin</groupId>
   <artifactId>tocsin</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <name>Tocsin</name>
   <description>An alerting appliance: telemetry in, rules decide, people are told until somebody answers.</description>
   <licenses>
@@ -28,7 +28,7 @@
     <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- the previous release: .ci/release upgrades from it, and files that have not changed since then keep their format -->
-    <tocsin.previous.commit>3c06af784f9b947d33f583c02225d1686ad4e165</tocsin.previous.commit>
+    <tocsin.previous.commit>188e5dc70c3e946045e9b45424c51a99c93e5a67</tocsin.previous.commit>
     <tocsin.began>${maven.build.timestamp}</tocsin.began>
 
     <!-- Surefire and Failsafe both read the settings from here to argLine. Tests with the tag slow need the profile all. -->

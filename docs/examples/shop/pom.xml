@@ -10,7 +10,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <tocsin.version>0.4.0</tocsin.version>
+    <tocsin.version>0.5.0</tocsin.version>
     <vertx.version>5.2.3</vertx.version>
   </properties>
 

@@ -14,7 +14,7 @@ import java.util.zip.ZipFile;
 public final class Releases {
     /** The oldest first. Those between 0.1.0 and 0.2.0 have no number, and go by their commits. */
     public static final List<String> ALL =
-            List.of("0.1.0", "9947d939", "ccae0988", "a869089e", "bcbc7798", "9ca00f9b", "0.2.0", "0.3.0");
+            List.of("0.1.0", "9947d939", "ccae0988", "a869089e", "bcbc7798", "9ca00f9b", "0.2.0", "0.3.0", "0.4.0");
 
     /** The one from which users upgrade to this version. */
     public static final String PREVIOUS = ALL.get(ALL.size() - 1);

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Eight edits that sites commonly make, in the folders of three releases. However much the defaults have been rewritten since, none may
+ * Eight edits that sites commonly make, in the folders of four releases. However much the defaults have been rewritten since, none may
  * be lost and at most one may conflict. If this fails after a change of the defaults, such sites could not take that change.
  */
 @Slow
@@ -67,7 +67,7 @@ class OrdinaryEditsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9ca00f9b, etcd_elections", "cb3304dc, etcd_writes_refused", "3c06af78, etcd_writes_refused"})
+    @CsvSource({"9ca00f9b, etcd_elections", "cb3304dc, etcd_writes_refused", "3c06af78, etcd_writes_refused", "188e5dc7, etcd_writes_refused"})
     void planKeepsThemAndTakesAllOurOtherChanges(String release, String deletedRow) throws Exception {
         ReleasedFolder site = edited(release, deletedRow);
         UpdatePlan plan = site.plan();
@@ -119,6 +119,12 @@ class OrdinaryEditsTest {
     }
 
     @Test
+    void commandUpdatesTheFolderOfVersion040() throws Exception {
+        update("188e5dc7", "etcd_writes_refused");
+    }
+
+    @Test
+    @Release
     void commandUpdatesTheFolderOfVersion030() throws Exception {
         update("3c06af78", "etcd_writes_refused");
     }

@@ -113,7 +113,7 @@ class CriticalAlertCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"9947d939", "ccae0988", "a869089e", "bcbc7798", "9ca00f9b", "0.2.0", "0.3.0"})
+    @ValueSource(strings = {"9947d939", "ccae0988", "a869089e", "bcbc7798", "9ca00f9b", "0.2.0", "0.3.0", "0.4.0"})
     void routesOfEarlierReleasesCountAsUnedited(String release) throws IOException {
         List<String> escalations =
                 List.of("escalation/ladder_critical.drl", "escalation/ladder_warning.drl", "escalation/quorum_top.drl");
