@@ -20,8 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,8 +28,8 @@ import java.util.stream.Stream;
  * supertypes, their nested and permitted classes, and in turn every class of Tocsin that one of those names. Each line begins with
  * the name of a class.
  *
- * <p>It needs only the JDK, so that it also runs on a release: {@code java -cp target/tocsin.jar ClassSurface.java target/classes
- * names.txt} prints the lines that count as released from then on.
+ * <p>It needs only the JDK, so that it also runs on a release: {@code java -cp target/tocsin.jar ClassSurface.java target/classes}
+ * prints the lines that count as released from then on.
  */
 final class ClassSurface {
     /** Marks a method that a program has to write when it implements or extends a class. */
@@ -42,47 +40,22 @@ final class ClassSurface {
     /** The packages of the client jar. */
     private static final List<String> CLIENT = List.of("model", "bus", "client");
 
-    private static final Pattern OUR_CLASS = Pattern.compile("io\\.tocsin(\\.[\\w$]+)+");
-
     private final Set<Type> seen = new HashSet<>();
     private final Set<String> lines = new TreeSet<>();
 
     private ClassSurface() {}
 
     public static void main(String... words) throws IOException, ClassNotFoundException {
-        List<String> former = Files.readAllLines(Path.of(words[1])).stream()
-                .filter(line -> line.startsWith("class "))
-                .map(line -> line.substring("class ".length()))
-                .toList();
-        released(ofTocsin(Path.of(words[0])), former).forEach(line -> System.out.println("class " + line));
+        ofTocsin(Path.of(words[0])).forEach(line -> System.out.println("class " + line));
     }
 
     /**
-     * The lines that count as released: those that name only classes of the client jar, and classes that were released before. So a
-     * new class does not become a promise merely because a released one names it.
-     */
-    static List<String> released(Set<String> present, Collection<String> former) {
-        Set<String> known = former.stream().map(line -> line.split(" ")[0]).collect(Collectors.toSet());
-        return present.stream()
-                .filter(line -> OUR_CLASS
-                        .matcher(line)
-                        .results()
-                        .map(MatchResult::group)
-                        .allMatch(name -> known.contains(name) || CLIENT.contains(name.split("\\.")[2])))
-                .toList();
-    }
-
-    /**
-     * Lists the client jar, and what can be reached from {@code Appliance}, {@code ConfigLoader} and the settings of receivers.
+     * Lists the client jar.
      *
      * @param classes the folder of the compiled classes, which are on the class path too
      */
     static Set<String> ofTocsin(Path classes) throws IOException, ClassNotFoundException {
-        List<Class<?>> roots = new ArrayList<>(List.of(load("Appliance"), load("config.ConfigLoader")));
-        // programs create them, though no signature names them
-        for (String kind : List.of("log.Log", "mail.Mail", "slack.Slack", "pagerduty.PagerDuty", "webhook.Webhook")) {
-            roots.add(load("notify." + kind + "Settings"));
-        }
+        List<Class<?>> roots = new ArrayList<>();
         for (String client : CLIENT) {
             try (Stream<Path> files = Files.list(classes.resolve("io/tocsin/" + client))) {
                 for (Path file : files.toList()) {

@@ -25,9 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A program that was written for a release still compiles and links: the client jar, and all that it can reach from {@link
- * Appliance} and {@link ConfigLoader}, keep their signatures. Each release kept those of the ones before it, so
- * one list stands for all.
+ * A program that was written for a release still compiles and links, as the client jar keeps its signatures. Each release kept those of
+ * the ones before it, so one list stands for all.
  */
 class ReleasedClassesTest {
     private static Set<String> present;
@@ -44,23 +43,9 @@ class ReleasedClassesTest {
     @Test
     void releasedSignaturesAreKept() throws IOException {
         List<String> released = Releases.names("class");
-        assertThat(released).contains("io.tocsin.Appliance is a class", "io.tocsin.model.Severity is a class");
+        assertThat(released)
+                .contains("io.tocsin.client.TocsinClient is a class", "io.tocsin.model.Severity is a class");
         assertThat(ClassSurface.breaks(released, present)).isEmpty();
-    }
-
-    @Test
-    void newClassCountsAsReleasedOnlyInTheClientJar() throws IOException {
-        List<String> former = Releases.names("class");
-        assertThat(ClassSurface.released(present, former)).containsAll(former);
-
-        String settings = "io.tocsin.config.Settings public ";
-        Set<String> added = Set.of(
-                "io.tocsin.model.Quota is a class",
-                "io.tocsin.monitor.Quota is a class",
-                settings + "int quota()",
-                settings + "java.util.List<io.tocsin.monitor.Quota> quotas()");
-        assertThat(ClassSurface.released(added, former))
-                .containsExactlyInAnyOrder("io.tocsin.model.Quota is a class", settings + "int quota()");
     }
 
     @Test

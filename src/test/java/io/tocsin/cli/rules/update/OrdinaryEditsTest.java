@@ -67,7 +67,12 @@ class OrdinaryEditsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9ca00f9b, etcd_elections", "cb3304dc, etcd_writes_refused", "3c06af78, etcd_writes_refused", "188e5dc7, etcd_writes_refused"})
+    @CsvSource({
+        "9ca00f9b, etcd_elections",
+        "cb3304dc, etcd_writes_refused",
+        "3c06af78, etcd_writes_refused",
+        "188e5dc7, etcd_writes_refused"
+    })
     void planKeepsThemAndTakesAllOurOtherChanges(String release, String deletedRow) throws Exception {
         ReleasedFolder site = edited(release, deletedRow);
         UpdatePlan plan = site.plan();
