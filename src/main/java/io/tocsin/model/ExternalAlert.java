@@ -80,6 +80,22 @@ public record ExternalAlert(
         return new ExternalAlert(head, alertType, severity, message, context, repeatedBy, ended, posting);
     }
 
+    /**
+     * The same with the severity of its last message, if both were posted without one. What such an alert is worth depends on the way
+     * that it takes and on the release that receives it, and neither is a reason to page for an alert that is open.
+     *
+     * @param last the fact of its series; may be null
+     */
+    public ExternalAlert continuing(Reading last) {
+        return posting != null
+                        && !labels().containsKey("severity")
+                        && last instanceof ExternalAlert open
+                        && open.severity != severity
+                        && !open.labels().containsKey("severity")
+                ? new ExternalAlert(head, alertType, open.severity, message, context, repeatedBy, ended, posting)
+                : this;
+    }
+
     /** The same without its {@link #failedNode}, as an alert about the whole cluster. */
     public ExternalAlert aboutCluster() {
         return new ExternalAlert(head.without(head.infoLabels()), alertType, severity, message, Map.of());

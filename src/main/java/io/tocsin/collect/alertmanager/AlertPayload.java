@@ -75,7 +75,7 @@ final class AlertPayload {
      */
     Decoded alerts(Buffer body, Instant now) {
         if (parsed(body) instanceof JsonArray alerts) {
-            return read(alerts, null, now);
+            return read(alerts, null, false, now);
         }
         throw new InvalidMessage(
                 "body: expected an array of alerts, such as [{\"labels\": {\"alertname\": \"DiskFull\"}}]");
@@ -87,8 +87,18 @@ final class AlertPayload {
      * @throws InvalidMessage if it is no such payload, or too long
      */
     Decoded webhook(Buffer body, Instant now) {
+        return webhook(body, false, now);
+    }
+
+    /** The same at the path for Grafana. */
+    Decoded grafana(Buffer body, Instant now) {
+        return webhook(body, true, now);
+    }
+
+    private Decoded webhook(Buffer body, boolean grafana, Instant now) {
         if (parsed(body) instanceof JsonObject payload && payload.getValue("alerts") instanceof JsonArray alerts) {
-            return read(alerts, system(payload.getValue("externalURL")), now);
+            return read(
+                    alerts, system(payload.getValue("externalURL")), grafana || GrafanaAlerts.isPayload(payload), now);
         }
         throw new InvalidMessage("body: expected a webhook payload, an object with alerts: []");
     }
@@ -102,7 +112,7 @@ final class AlertPayload {
     }
 
     /** @param webhook the system that sends a webhook, empty if unknown; null if the body is no webhook's */
-    private Decoded read(JsonArray alerts, String webhook, Instant now) {
+    private Decoded read(JsonArray alerts, String webhook, boolean grafana, Instant now) {
         if (alerts.size() > limits.maxMessages()) {
             throw new InvalidMessage("body: expected at most " + limits.maxMessages() + " alerts, found "
                     + alerts.size() + "; send several requests");
@@ -114,7 +124,7 @@ final class AlertPayload {
                 if (!(alerts.getValue(i) instanceof JsonObject alert)) {
                     throw new InvalidMessage("expected an object with labels");
                 }
-                ExternalAlert read = (ExternalAlert) decoded(message(alert, webhook), now);
+                ExternalAlert read = (ExternalAlert) decoded(message(alert, webhook, grafana), now);
                 ExternalAlert judged = judged(read, alert, webhook != null, now);
                 accepted.addAll(heartbeats.contains(judged.alertType()) ? heartbeat(judged, now) : List.of(judged));
             } catch (InvalidMessage wrong) {
@@ -139,7 +149,7 @@ final class AlertPayload {
     }
 
     /** An alert as a message of Tocsin, which is checked like any other. */
-    private JsonObject message(JsonObject alert, String webhook) {
+    private JsonObject message(JsonObject alert, String webhook, boolean grafana) {
         Map<String, String> labels = texts(alert, "labels");
         labels.values().removeIf(String::isEmpty);
         String name = labels.remove("alertname");
@@ -151,6 +161,7 @@ final class AlertPayload {
                                     + Text.clean(Text.cut(String.join(", ", labels.keySet()), 200)));
         }
         Map<String, String> annotations = texts(alert, "annotations");
+        Severity unstated = GrafanaAlerts.isOfRule(name, labels, alert, grafana) ? Severity.CRITICAL : Severity.WARNING;
         String node = mapping.nodeOf(labels);
         String cluster = mapping.clusterOf(labels);
         // matchers see both under these names anyway
@@ -161,7 +172,9 @@ final class AlertPayload {
                 .put("alert_type", name)
                 .put("cluster", cluster)
                 .put("node", node)
-                .put("severity", severities.severity(labels.get("severity")).wire())
+                .put(
+                        "severity",
+                        severities.severity(labels.get("severity"), unstated).wire())
                 .put("message", text(annotations))
                 .put("labels", new JsonObject(new LinkedHashMap<>(labels)))
                 .put("context", context(alert, annotations))

@@ -57,7 +57,7 @@ public final class AlertmanagerProtocol {
                 List.of(
                         new Endpoint("/api/v2/alerts", 429, decoder(intake, payload::alerts)),
                         new Endpoint("/api/v1/webhooks/alertmanager", 503, decoder(intake, payload::webhook)),
-                        new Endpoint("/api/v1/webhooks/grafana", 503, decoder(intake, payload::webhook))));
+                        new Endpoint("/api/v1/webhooks/grafana", 503, decoder(intake, payload::grafana))));
     }
 
     private static Protocol.Decoder decoder(TelemetryIntake intake, BiFunction<Buffer, Instant, Decoded> reader) {

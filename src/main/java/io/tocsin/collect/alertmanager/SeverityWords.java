@@ -18,10 +18,10 @@ final class SeverityWords {
 
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
-    /** The severity of a word; a warning if there is none. */
-    Severity severity(String word) {
+    /** The severity of a word; {@code unstated} if there is none. */
+    Severity severity(String word, Severity unstated) {
         if (word == null || word.isBlank()) {
-            return Severity.WARNING;
+            return unstated;
         }
         Severity known = Severity.ofWord(word).orElse(null);
         if (known == null && logged.size() < MOST_LOGGED && logged.add(word)) {

@@ -173,6 +173,40 @@ class AlertPayloadTest {
         assertThatThrownBy(() -> payload.alerts(many.toBuffer(), NOW)).hasMessageContaining("at most 10000 alerts");
     }
 
+    /** The labels, addresses and test are those in the source of Grafana 9 to 12. */
+    @ParameterizedTest
+    @CsvSource({
+        "grafana, High load, , , CRITICAL",
+        "grafana, High load, severity=warning, , WARNING",
+        "grafana, High load, severity=whenever, , WARNING",
+        "grafana, TestAlert, instance=Grafana, , WARNING",
+        "grafana, TestAlert, instance=web-1, , CRITICAL",
+        "grafana, DiskFull, , http://prom:9090/graph?g0.expr=up&g0.tab=1, WARNING",
+        "orgId, High load, , , CRITICAL",
+        "alertmanager, High load, grafana_folder=Shop, , CRITICAL",
+        "alertmanager, DiskFull, , , WARNING",
+        "api, High load, , http://g:3000/alerting/grafana/fe3x/view?orgId=1, CRITICAL",
+        "api, DiskFull, job=grafana, http://prom:9090/graph?g0.expr=up, WARNING",
+        "api, DiskFull, , , WARNING"
+    })
+    void onlyRulesOfGrafanaAreCriticalWithoutASeverity(
+            String way, String name, String label, String source, Severity severity) {
+        JsonObject labels = JsonObject.of("alertname", name);
+        if (label != null) {
+            labels.put(label.split("=")[0], label.split("=")[1]);
+        }
+        JsonArray alerts = JsonArray.of(JsonObject.of("labels", labels, "generatorURL", source));
+        JsonObject body = JsonObject.of("alerts", alerts);
+        Decoded decoded = switch (way) {
+            case "grafana" -> payload.grafana(body.toBuffer(), NOW);
+            case "orgId" -> payload.webhook(body.put("orgId", 1).toBuffer(), NOW);
+            case "alertmanager" -> payload.webhook(body.toBuffer(), NOW);
+            default -> payload.alerts(alerts.toBuffer(), NOW);
+        };
+
+        assertThat(((ExternalAlert) decoded.accepted().get(0)).severity()).isEqualTo(severity);
+    }
+
     @Test
     void webhookNamesItsSenderAndWhatIsResolved() {
         Decoded decoded = payload.webhook(Buffer.buffer("""
@@ -204,6 +238,6 @@ class AlertPayloadTest {
         ", WARNING"
     })
     void severityIsOneOfTheKnownWords(String word, Severity severity) {
-        assertThat(new SeverityWords().severity(word)).isEqualTo(severity);
+        assertThat(new SeverityWords().severity(word, Severity.WARNING)).isEqualTo(severity);
     }
 }

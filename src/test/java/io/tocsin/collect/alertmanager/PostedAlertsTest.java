@@ -8,6 +8,7 @@ import io.tocsin.bus.Limits;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.port.Command;
@@ -564,6 +565,26 @@ class PostedAlertsTest {
         webhook("am-2:9093", alert("DiskFull").put("status", "resolved"));
 
         assertThat(story).containsExactly("0 DiskFull fired", "60 DiskFull resolved");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void warningOfGrafanaFromBeforeAnUpgradeStaysOneUntilItEnds(boolean takeover) {
+        JsonObject alert = alert("Load").put("status", "firing");
+        // an unknown sender gets what earlier releases gave Grafana
+        webhook("grafana:3000", alert);
+        second = 600;
+        restart(takeover);
+        JsonObject body = JsonObject.of("externalURL", "http://grafana:3000", "alerts", JsonArray.of(alert));
+        List<Severity> severities = new ArrayList<>();
+        for (String status : List.of("firing", "firing", "resolved", "firing")) {
+            second += 4 * 3600;
+            alert.put("status", status);
+            put(accepted(members.get(0).grafana(body.toBuffer(), at(second + 0.1))));
+            fixture.alerts().forEach(open -> severities.add(open.severity()));
+        }
+
+        assertThat(severities).containsExactly(Severity.WARNING, Severity.WARNING, Severity.CRITICAL);
     }
 
     private String resolve(String type) {
