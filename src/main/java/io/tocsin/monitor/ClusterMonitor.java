@@ -452,7 +452,7 @@ public final class ClusterMonitor implements AutoCloseable {
                         drainSources(storeWorks),
                         session.view().sources().drainRemoved(),
                         session.view().series().drainRemoved(),
-                        parts.webhookKeys.addChangesTo(readings));
+                        parts.replicas.addChangesTo(parts.webhookKeys.addChangesTo(readings)));
     }
 
     private List<SeenSource> drainSources(boolean storesReports) {

@@ -42,6 +42,7 @@ import io.tocsin.monitor.readings.LateReadings;
 import io.tocsin.monitor.readings.NodeResolver;
 import io.tocsin.monitor.readings.ReadingIntake;
 import io.tocsin.monitor.readings.RelabelledAlerts;
+import io.tocsin.monitor.readings.Replicas;
 import io.tocsin.monitor.readings.SeriesRemoval;
 import io.tocsin.monitor.readings.SessionInput;
 import io.tocsin.monitor.readings.TelemetryFindings;
@@ -114,6 +115,7 @@ final class MonitorParts {
     final WebhookAlerts webhooks;
     final LateReadings late;
     final NodeResolver nodeResolver;
+    final Replicas replicas;
     final TelemetryFindings telemetryFindings;
     final SeriesRemoval removal;
     final ReadingIntake intake;
@@ -323,6 +325,7 @@ final class MonitorParts {
                 telemetryFindings,
                 runDueDeadlines,
                 time);
+        replicas = new Replicas(session, alerts, late, input, ofSession.staleAfter(), restored.readings(), time.get());
         intake = new ReadingIntake(
                 session,
                 evidence,
@@ -333,6 +336,7 @@ final class MonitorParts {
                 timings,
                 new HealthReports(view.lookup(), ttl),
                 nodeResolver,
+                replicas,
                 new RelabelledAlerts(session, alerts, suppressor, ttl),
                 input,
                 telemetryFindings,

@@ -16,6 +16,7 @@ import io.tocsin.monitor.evidence.RetitledRules;
 import io.tocsin.monitor.likely.StoredGuesses;
 import io.tocsin.monitor.plan.LastWords;
 import io.tocsin.monitor.readings.ClockFindings;
+import io.tocsin.monitor.readings.Replicas;
 import io.tocsin.monitor.webhooks.WebhookKeys;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.ClusterSnapshot;
@@ -65,6 +66,7 @@ final class MonitorRestore {
         Set<String> evidence = behindAlerts.stream().map(Reading::key).collect(Collectors.toSet());
         for (Reading reading : restored.readings()) {
             if (!WebhookKeys.isOwn(reading)
+                    && !Replicas.isOwn(reading)
                     && session.saved().restoreLasting(reading, evidence.contains(reading.key()))) {
                 senders.restore(reading);
             }

@@ -54,7 +54,9 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
                 .withChanges(monitor.parts().changes.all())
                 .withReadings(monitor.parts()
                         .webhookKeys
-                        .addAllTo(monitor.saved().lasting().all()));
+                        .addAllTo(monitor.parts()
+                                .replicas
+                                .addAllTo(monitor.saved().lasting().all())));
     }
 
     /** As {@link ClusterSnapshot#interrupted}. */

@@ -9,6 +9,7 @@ import io.tocsin.model.CounterRate;
 import io.tocsin.model.Head;
 import io.tocsin.model.KeyParts;
 import io.tocsin.model.ScrapeSign;
+import io.tocsin.model.ServiceInstance;
 import io.tocsin.model.TargetLabels;
 import io.tocsin.model.Text;
 import java.time.Duration;
@@ -25,6 +26,9 @@ import java.util.stream.Collectors;
 
 /** Converts the samples of all metrics protocols of this process to telemetry. Thread-safe. */
 public final class MetricsMapper {
+    /** Among the labels of a sample: the name of its {@link ServiceInstance}, which its readings have as an info label. */
+    public static final String SERVICE_INSTANCE = "__service_instance__";
+
     /** Labels that tell which process a sample came from. */
     private static final Set<String> PROCESS = TargetLabels.PROCESS;
 
@@ -287,7 +291,8 @@ public final class MetricsMapper {
         Origin origin = origin(others, rule.onePerNode());
         SeriesGroup group = known.groups()
                 .group(
-                        new GroupKey(family, origin.cluster(), origin.node(), distinguishing(origin)),
+                        new GroupKey(
+                                family, origin.cluster(), origin.node(), ofProcess(distinguishing(origin), origin)),
                         key -> new Distribution(
                                 key,
                                 known.groups(),
@@ -316,7 +321,11 @@ public final class MetricsMapper {
                 }
                 SeriesGroup group = known.groups()
                         .group(
-                                new GroupKey(use.index(), identity.cluster(), identity.node(), identity.labels()),
+                                new GroupKey(
+                                        use.index(),
+                                        identity.cluster(),
+                                        identity.node(),
+                                        ofProcess(identity.labels(), whole)),
                                 key -> new ComputedGroup(
                                         key,
                                         known.groups(),
@@ -382,6 +391,10 @@ public final class MetricsMapper {
         if (others.remove(Head.RELAYED) != null) {
             info.add(Head.RELAYED);
         }
+        String process = others.remove(SERVICE_INSTANCE);
+        if (process != null && !onePerNode && others.putIfAbsent(ServiceInstance.LABEL, process) == null) {
+            info.add(ServiceInstance.LABEL);
+        }
         return origins.shared(new Origin(cluster, node, Map.copyOf(others), labelNames.shared(Set.copyOf(info))));
     }
 
@@ -392,6 +405,16 @@ public final class MetricsMapper {
         Map<String, String> labels = new HashMap<>(origin.labels());
         labels.keySet().removeAll(origin.infoLabels());
         return Map.copyOf(labels);
+    }
+
+    /** The labels of a group, with the process that its series are of. The counters of two processes must not mix. */
+    private static Map<String, String> ofProcess(Map<String, String> labels, Origin series) {
+        if (!series.infoLabels().contains(ServiceInstance.LABEL)) {
+            return labels;
+        }
+        Map<String, String> all = new HashMap<>(labels);
+        all.put(ServiceInstance.LABEL, series.labels().get(ServiceInstance.LABEL));
+        return Map.copyOf(all);
     }
 
     private Map<String, String> clean(Map<String, String> labels) {

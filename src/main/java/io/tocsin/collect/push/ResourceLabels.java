@@ -1,6 +1,8 @@
 package io.tocsin.collect.push;
 
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.metrics.MetricsMapper;
+import io.tocsin.model.ServiceInstance;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,10 +14,12 @@ import java.util.Map;
 final class ResourceLabels {
     private static final String SERVICE = "service.name";
     private static final String NAMESPACE = "service.namespace";
+    private static final String ID = "service.instance.id";
+    private static final String INSTANCE = "instance";
     private static final String JOB = "job";
 
     /** As Prometheus calls them. */
-    private static final Map<String, String> KNOWN = Map.of(SERVICE, JOB, "service.instance.id", "instance");
+    private static final Map<String, String> KNOWN = Map.of(SERVICE, JOB, ID, INSTANCE);
 
     private final MappingSettings mapping;
     private final List<String> chosen;
@@ -28,7 +32,7 @@ final class ResourceLabels {
 
     /**
      * The labels of all series of a resource. Without an attribute that names the node, its service does. The job is {@code
-     * namespace/service}, unless the namespace is a label of its own.
+     * namespace/service}, unless the namespace is a label of its own. An id that is no label names the {@link ServiceInstance}.
      */
     Map<String, String> ofResource(Map<String, String> attributes) {
         Map<String, String> labels = new LinkedHashMap<>();
@@ -40,6 +44,11 @@ final class ResourceLabels {
         if (attributes.containsKey(NAMESPACE) && chosen.contains(SERVICE) && !chosen.contains(NAMESPACE)) {
             labels.computeIfPresent(JOB, (job, service) -> attributes.get(NAMESPACE) + '/' + service);
         }
+        if (attributes.containsKey(ID) && !chosen.contains(ID)) {
+            // processes whose labels differ share no series, so they are no replicas of each other
+            String service = String.join("/", labels.values());
+            labels.put(MetricsMapper.SERVICE_INSTANCE, ServiceInstance.name(service, attributes.get(ID)));
+        }
         String node = mapping.nodeOf(attributes);
         put(labels, mapping.node(), node == null ? attributes.get(SERVICE) : node);
         put(labels, mapping.cluster(), mapping.clusterOf(attributes));
@@ -50,6 +59,10 @@ final class ResourceLabels {
     Map<String, String> ofPoint(Map<String, String> resource, Map<String, String> attributes) {
         Map<String, String> labels = new LinkedHashMap<>(resource);
         attributes.forEach((name, value) -> labels.put(PrometheusNames.label(name), value));
+        if (attributes.containsKey(ID) || attributes.containsKey(INSTANCE)) {
+            // the data point tells its process itself
+            labels.remove(MetricsMapper.SERVICE_INSTANCE);
+        }
         put(labels, mapping.node(), mapping.nodeOf(attributes));
         put(labels, mapping.cluster(), mapping.clusterOf(attributes));
         return labels;

@@ -37,7 +37,7 @@ public final class SeriesFinder {
     private final ScrapedTargets targets;
     private final SeriesCache cache;
 
-    /** By cluster, node, job and instance. */
+    /** By cluster, node, job, instance and process of OpenTelemetry. */
     private final Map<List<String>, PushingTarget> senders =
             Collections.synchronizedMap(BoundedMap.lastUsed(MOST_TARGETS));
 
@@ -178,7 +178,11 @@ public final class SeriesFinder {
     private KnownSeries known(String name, MetricType type, Map<String, String> labels, PushedInstance instance) {
         PushingTarget target = senders.computeIfAbsent(
                 Arrays.asList(
-                        mapping.clusterOf(labels), mapping.nodeOf(labels), labels.get("job"), labels.get("instance")),
+                        mapping.clusterOf(labels),
+                        mapping.nodeOf(labels),
+                        labels.get("job"),
+                        labels.get("instance"),
+                        labels.get(MetricsMapper.SERVICE_INSTANCE)),
                 any -> target(labels));
         ScrapedTargets.Up up = targets.up(name, labels, mapping, instance);
         if (instance != null) {

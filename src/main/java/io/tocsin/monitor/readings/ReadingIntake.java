@@ -6,6 +6,7 @@ import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Event;
 import io.tocsin.model.ExternalAlert;
+import io.tocsin.model.Head;
 import io.tocsin.model.PerformanceAnalysis;
 import io.tocsin.model.Reading;
 import io.tocsin.model.SeriesEnd;
@@ -23,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Takes the telemetry of one cluster. It finds the node and the time of each message, and passes it on by its kind. */
@@ -36,6 +38,7 @@ public final class ReadingIntake {
     private final TimingWindows timings;
     private final HealthReports healthReports;
     private final NodeResolver nodeResolver;
+    private final Replicas replicas;
     private final RelabelledAlerts relabelled;
     private final SessionInput input;
     private final TelemetryFindings findings;
@@ -43,8 +46,10 @@ public final class ReadingIntake {
     private final ClusterCounters counters;
     private final Supplier<Instant> time;
 
-    /** A field, because the method reference would be a new object for each reading. */
+    /** Fields, because a method reference would be a new object for each reading. */
     private final Consumer<String> separateNode;
+
+    private final Function<Reading, PutResult> putNumbered = this::putNumbered;
 
     private List<Reading> refused = List.of();
 
@@ -59,6 +64,7 @@ public final class ReadingIntake {
             TimingWindows timings,
             HealthReports healthReports,
             NodeResolver nodeResolver,
+            Replicas replicas,
             RelabelledAlerts relabelled,
             SessionInput input,
             TelemetryFindings findings,
@@ -74,6 +80,7 @@ public final class ReadingIntake {
         this.timings = timings;
         this.healthReports = healthReports;
         this.nodeResolver = nodeResolver;
+        this.replicas = replicas;
         this.relabelled = relabelled;
         this.input = input;
         this.findings = findings;
@@ -101,6 +108,7 @@ public final class ReadingIntake {
                 put((Event) telemetry);
             }
         }
+        releaseHeld();
         if (!endedResults.isEmpty()) {
             // alerts that the batch ends in another way must not get these reasons
             input.settleReadings();
@@ -128,8 +136,22 @@ public final class ReadingIntake {
         if (reading instanceof PerformanceAnalysis) {
             alerts.step().diagnostic(reading);
         }
-        Reading present =
-                late.present(session.varyingLabels().without(nodeResolver.resolve(reading, time.get(), separateNode)));
+        Reading resolved = nodeResolver.resolve(reading, time.get(), separateNode);
+        PutResult result = replicas.put(resolved, time.get(), putNumbered);
+        if (result == PutResult.FULL) {
+            refused.add(reading);
+        }
+        if (result != null) {
+            counters.count(result);
+        }
+    }
+
+    private void releaseHeld() {
+        replicas.review(time.get(), reading -> counters.count(putNumbered(reading)));
+    }
+
+    private PutResult putNumbered(Reading reading) {
+        Reading present = late.present(session.varyingLabels().without(reading));
         if (present instanceof ExternalAlert alert) {
             session.view().sources().labels().checkIn(alert);
         }
@@ -141,16 +163,14 @@ public final class ReadingIntake {
             late.taken(present);
             evidence.passes().note(present, time.get());
         }
-        if (result == PutResult.FULL) {
-            refused.add(reading);
-        }
-        counters.count(result);
+        return result;
     }
 
     /** Takes a message of the present; a report on the cluster or on a failed node is compared with the one before. */
     private PutResult takePresent(Reading message) {
         if (message instanceof ExternalAlert alert) {
-            return input.take(nodeFailures.present(alert, time.get()));
+            return input.take(nodeFailures.present(
+                    alert.continuing(session.view().lookup().reading(alert.key())), time.get()));
         }
         Reading next = message instanceof ClusterHealth report ? healthReports.present(report, time.get()) : message;
         return next == null ? PutResult.SUPERSEDED : input.take(next);
@@ -180,7 +200,10 @@ public final class ReadingIntake {
         }
         if (state.snapshotType().equals(SystemState.NO_OPERATIONS)
                 && state.stateData().get("operation") instanceof String operation) {
-            removal.endLatency(state, operation);
+            Head head = replicas.numbered(state.head(), nodeResolver::nodeOf);
+            if (head != null) {
+                removal.endLatency(new SystemState(head, state.snapshotType(), state.stateData()), operation);
+            }
             return;
         }
         if (SystemState.isFormerNode(state)) {
@@ -221,6 +244,7 @@ public final class ReadingIntake {
      */
     public Instant nextDue(boolean expires) {
         Instant next = Deadlines.earliest(expires ? senders.nextDue() : null, healthReports.nextDue());
+        next = Deadlines.earliest(next, replicas.nextDue());
         return Deadlines.earliest(next, Deadlines.earliest(timings.next(), late.nextDue()));
     }
 
@@ -230,6 +254,7 @@ public final class ReadingIntake {
             alerts.step().derived(reading);
             put(reading);
         }
+        releaseHeld();
         late.due(due).forEach(reading -> counters.count(takePresent(reading)));
         ClusterHealth report = healthReports.due(time.get());
         if (report != null) {

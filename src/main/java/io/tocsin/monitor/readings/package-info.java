@@ -6,6 +6,7 @@
  *   <li>{@link ReadingIntake} passes each message on by its kind, and {@link SessionInput} makes a reading a fact.
  *   <li>{@link LateReadings} handles late readings and nodes with wrong clocks.
  *   <li>{@link NodeResolver} finds one name for a machine that has several.
+ *   <li>{@link Replicas} tells the processes of a service apart, and has a new one continue the series of its predecessor.
  *   <li>{@link HealthReports} decides which report of a cluster's health counts while its nodes disagree.
  *   <li>{@link SeriesRemoval} forgets the nodes and series that are gone, and ends their alerts.
  *   <li>{@link RelabelledAlerts} continues the alerts of a scrape target that has other labels now.
