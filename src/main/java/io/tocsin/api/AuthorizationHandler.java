@@ -7,12 +7,15 @@ import io.tocsin.api.access.AuditWriter;
 import io.tocsin.api.access.Credentials;
 import io.tocsin.api.access.Identity;
 import io.tocsin.bus.Failure;
+import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
 import io.tocsin.silence.AccountScope;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 
 /** Authenticates a request, and checks that its sender has the access that its route needs, also by the matchers of its account. */
@@ -22,13 +25,19 @@ final class AuthorizationHandler {
     private final MeterRegistry registry;
     private final LongLivedResponses streams;
     private final TrustedProxies proxies;
+    private final RefusedSenders senders;
+    private final TimerClock clock;
 
     AuthorizationHandler(
             AccessControl access,
             AuditWriter auditor,
             MeterRegistry registry,
             LongLivedResponses streams,
-            TrustedProxies proxies) {
+            TrustedProxies proxies,
+            RefusedSenders senders,
+            TimerClock clock) {
+        this.senders = senders;
+        this.clock = clock;
         this.proxies = proxies;
         this.access = access;
         this.auditor = auditor;
@@ -50,11 +59,29 @@ final class AuthorizationHandler {
                         .onSuccess(verified -> auditPassword(caller, verified));
         return result.compose(found -> {
             caller.identify(found);
+            if (route != null && route.access() == Access.INGEST && access.required() && !found.reported()) {
+                ctx.addEndHandler(done -> noteSender(ctx, route));
+            }
             authorize(ctx, caller, route);
             return route == null || route.touched() == null
                     ? Future.succeededFuture()
                     : checkLabels(ctx, caller, route);
         });
+    }
+
+    /** It goes by the response, because the route itself checks the token of a job. */
+    private void noteSender(RoutingContext ctx, HttpRoute route) {
+        HttpServerRequest request = ctx.request();
+        // behind a proxy that is not trusted, every stranger has its address
+        if (request.headers().contains("X-Forwarded-For") && !proxies.includes(request.remoteAddress())) {
+            return;
+        }
+        int status = ctx.response().getStatusCode();
+        if (status == 401 || status == 403) {
+            senders.refused(proxies.client(request), route.template(), clock.instant());
+        } else if (status < 300 && ctx.response().ended() && Caller.of(ctx).identity() != null) {
+            senders.accepted(proxies.client(request));
+        }
     }
 
     private static Future<Object> checkLabels(RoutingContext ctx, Caller caller, HttpRoute route) {

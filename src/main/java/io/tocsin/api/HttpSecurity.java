@@ -33,6 +33,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -59,6 +60,8 @@ final class HttpSecurity {
                     "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ENGLISH)
             .withZone(ZoneOffset.UTC);
 
+    private static final Duration REVIEW_EVERY = Duration.ofSeconds(10);
+
     private final HttpSettings settings;
     private final Vertx vertx;
     private final AuditLog log;
@@ -72,6 +75,7 @@ final class HttpSecurity {
     private final Supplier<ProxySettings> outgoing;
     private final TrustedProxies proxies;
     private final ConnectionLimiter connections;
+    private final RefusedSenders senders;
     private long dateSecond = Long.MIN_VALUE;
     private String date;
 
@@ -97,12 +101,18 @@ final class HttpSecurity {
         this.outgoing = outgoing;
         this.proxies = TrustedProxies.of(settings.trustedProxies());
         this.connections = new ConnectionLimiter(clock, registry, proxies);
+        this.senders = new RefusedSenders(problem -> vertx.eventBus()
+                .publish(
+                        Address.PROBLEM,
+                        JsonObject.of("subject", "refused senders", "problem", problem),
+                        Address.LOCAL));
     }
 
     /** Reads accounts and certificates; fails with an {@link IllegalStateException} that names the setting. */
     Future<Void> open() {
         auditor.start();
         streams.start(clock);
+        clock.every(REVIEW_EVERY, () -> senders.review(clock.instant()));
         vertx.eventBus().<JsonObject>localConsumer(Address.AUDIT, message -> audit(message.body()));
         return access.open().compose(done -> tls.open());
     }
@@ -165,7 +175,8 @@ final class HttpSecurity {
      */
     Routes.Guard guard(boolean loopback, Supplier<ZoneId> timeZone) {
         OriginGuard origins = new OriginGuard(loopback && !access.required(), registry);
-        AuthorizationHandler roles = new AuthorizationHandler(access, auditor, registry, streams, proxies);
+        AuthorizationHandler roles =
+                new AuthorizationHandler(access, auditor, registry, streams, proxies, senders, clock);
         int rate = settings.intakeLimit();
         RateLimiter limiter = rate > 0 ? new RateLimiter(2 * rate, rate) : null;
         return new Routes.Guard() {
@@ -214,6 +225,9 @@ final class HttpSecurity {
 
     /** The server's options with the limits of connections and requests, and TLS. */
     HttpServerOptions configure(HttpServerOptions options) {
+        if (tls.used()) {
+            options.setSslEngineOptions(new PlainHttpWatch(client -> senders.refused(client, null, clock.instant())));
+        }
         return tls.configure(options.setMaxHeaderSize(HEADER_BYTES)
                 .setMaxInitialLineLength(ADDRESS_BYTES)
                 .setIdleTimeout((int) ConnectionLimiter.IDLE.toSeconds()));

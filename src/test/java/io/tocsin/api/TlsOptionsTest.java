@@ -8,6 +8,8 @@ import io.tocsin.bus.Address;
 import io.tocsin.fake.IssuedCertificate;
 import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.json.JsonObject;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -80,6 +82,28 @@ class TlsOptionsTest {
                 .contains("HTTP/1.1 200")
                 .containsIgnoringCase("set-cookie: __Host-tocsin_session=")
                 .contains("; Secure;");
+    }
+
+    @Test
+    void senderThatStillSpeaksPlainHttpIsReported() throws Exception {
+        TestCertificate pair = TestCertificate.make(folder, "one");
+        List<String> problems = new CopyOnWriteArrayList<>();
+        api.vertx
+                .eventBus()
+                .<JsonObject>localConsumer(
+                        Address.PROBLEM, message -> problems.add(message.body().encode()));
+        api.clock = new ManualClock(ApiFixture.NOW);
+        start(pair.cert(), pair.key());
+
+        api.passUntil(() -> {
+            try (Socket socket = new Socket("127.0.0.1", api.port)) {
+                socket.getOutputStream()
+                        .write("POST /api/v2/alerts HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                socket.getInputStream().readAllBytes();
+            }
+            return problems.stream().anyMatch(one -> one.contains("127.0.0.1 uses http:// instead of https://"));
+        });
+        assertThat(connect().answer()).contains("HTTP/1.1 200");
     }
 
     @Test

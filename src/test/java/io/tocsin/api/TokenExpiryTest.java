@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.api.access.AccountChanges;
 import io.tocsin.bus.Address;
 import io.tocsin.platform.clock.ManualClock;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,32 @@ class TokenExpiryTest {
         AccountChanges.revokeToken(accounts.tokens, "week");
         api.passUntil(() -> open.equals(Map.of("token year", false, "token undated", false)));
         assertThat(accounts.tokens).content().doesNotContain("week ");
+    }
+
+    @Test
+    void wrongTokenThatIsTriedAgainWarnsUnlessItHasExpiredOrCameThroughAnUnknownProxy() throws Exception {
+        String expired = create("old", "ingest", 90, Duration.ofHours(-25));
+        List<String> problems = new CopyOnWriteArrayList<>();
+        api.vertx.eventBus().<JsonObject>localConsumer(Address.PROBLEM, report -> {
+            if (report.body().getString("subject").equals("refused senders")) {
+                problems.add(report.body().encode());
+            }
+        });
+        api.start(accounts.http());
+        for (int minute = 0; minute < 3; minute++) {
+            sendInVain(expired);
+            api.call(HttpMethod.POST, "/v1/metrics", Buffer.buffer(), "X-Forwarded-For", "203.0.113.5");
+            api.call(HttpMethod.POST, "/api/v2/alerts", Buffer.buffer("[]"), "Authorization", "Bearer guess");
+            api.get("/api/v1/alerts");
+            api.clock.advance(Duration.ofMinutes(1));
+        }
+
+        api.passUntil(() -> !problems.isEmpty());
+        assertThat(problems)
+                .singleElement()
+                .asString()
+                .contains("lost: 127.0.0.1 has no valid token for /api/v2/alerts;")
+                .doesNotContain("critical");
     }
 
     @Test

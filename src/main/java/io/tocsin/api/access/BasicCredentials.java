@@ -97,7 +97,8 @@ final class BasicCredentials {
                                 null,
                                 "Authorization: user or password is wrong" + EXPECTED,
                                 user == null ? null : user.name(),
-                                null);
+                                null,
+                                false);
                     }
                     known.put(hash, user);
                     return authenticated(user);
@@ -107,7 +108,7 @@ final class BasicCredentials {
     }
 
     private static Credentials.Result later(String problem, Duration retryAfter) {
-        return new Credentials.Result(null, "Authorization: " + problem, null, retryAfter);
+        return new Credentials.Result(null, "Authorization: " + problem, null, retryAfter, false);
     }
 
     private static Credentials.Result authenticated(User user) {

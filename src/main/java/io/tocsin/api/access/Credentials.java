@@ -36,10 +36,11 @@ public final class Credentials {
      * @param problem why not, for the client
      * @param user the user whose password was wrong; null if there is none of that name, or another problem
      * @param retryAfter when a password can be verified that could not be verified now; null without this problem
+     * @param reported whether the refusal has an alert of its own, as that of a sender's expired token has
      */
-    public record Result(Identity identity, String problem, String user, Duration retryAfter) {
+    public record Result(Identity identity, String problem, String user, Duration retryAfter, boolean reported) {
         Result(Identity identity, String problem) {
-            this(identity, problem, null, null);
+            this(identity, problem, null, null, false);
         }
 
         static Result failed(String problem) {
@@ -74,8 +75,13 @@ public final class Credentials {
         }
         if (token.expired(clock.get())) {
             expiry.refused(token, clock.get());
-            return Result.failed("Authorization: the token expired at " + token.expires()
-                    + "; create another with ./tocsin token create");
+            return new Result(
+                    null,
+                    "Authorization: the token expired at " + token.expires()
+                            + "; create another with ./tocsin token create",
+                    null,
+                    null,
+                    token.role() == Role.INGEST);
         }
         return new Result(token.identity(Identity.Kind.TOKEN, null, token.expires()), null);
     }
