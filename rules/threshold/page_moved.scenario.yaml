@@ -34,13 +34,13 @@ cases:
       send: {type: health_check, node: shop, check_name: page, result: pass, details: {url: "https://shop/"}}
     expect:
       alerts: [{alert_type: health_check_failed, state: resolved}, {alert_type: page_moved, state: resolved}]
-- name: a redirect of a probe without lands_on does not fire
+- name: a redirect to an expected host does not fire
   timeline:
   - at: 3m
     every:
       from: 0s
       until: 3m
       step: 10s
-      send: {type: health_check, node: shop, check_name: page, result: pass, details: {url: "https://shop/", redirected_to: "https://status/"}}
+      send: {type: health_check, node: shop, check_name: page, result: pass, details: {url: "https://shop/", redirected_to: "https://www.shop/"}}
     expect:
       alerts: []

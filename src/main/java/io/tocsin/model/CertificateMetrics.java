@@ -11,6 +11,9 @@ public final class CertificateMetrics {
     /** The label with the name of the probe. */
     public static final String CHECK = "check";
 
+    /** The label with the server whose certificate it is. It distinguishes series only for a server behind a redirect. */
+    public static final String HOST = "host";
+
     private CertificateMetrics() {}
 
     /** Whether a probe has read this from a certificate, which a load balancer also presents while the node behind it is down. */

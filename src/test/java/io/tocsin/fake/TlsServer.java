@@ -18,6 +18,7 @@ public final class TlsServer extends X509ExtendedKeyManager {
     private final int port;
     private volatile List<IssuedCertificate> chain;
     private volatile int status = 200;
+    private volatile String location = "/elsewhere";
 
     /** Starts it with the server's certificate and those that it sends too. */
     public TlsServer(Vertx vertx, HttpServerOptions options, IssuedCertificate... chain) throws TimeoutException {
@@ -27,7 +28,7 @@ public final class TlsServer extends X509ExtendedKeyManager {
                 .connectionHandler(connection -> connection.exceptionHandler(reset -> {}))
                 .requestHandler(request -> request.response()
                         .setStatusCode(status)
-                        .putHeader("Location", "/elsewhere")
+                        .putHeader("Location", location)
                         .end())
                 .listen(0, "127.0.0.1")
                 .await(60, TimeUnit.SECONDS)
@@ -45,6 +46,11 @@ public final class TlsServer extends X509ExtendedKeyManager {
 
     public void answer(int code) {
         status = code;
+    }
+
+    public void redirect(String to) {
+        location = to;
+        status = 301;
     }
 
     @Override

@@ -20,27 +20,40 @@ final class CertificateReadings {
     private CertificateReadings() {}
 
     /** How much of a certificate is left when the head was received; negative after its end. */
-    static Metric left(CertificateValidity certificate, String probe, Head head) {
+    static Metric left(SeenCertificate seen, String probe, Head ofNode) {
+        Head head = head(seen.redirected() ? seen.host() : null, probe, ofNode);
+        CertificateValidity certificate = seen.validity();
         Instant end = certificate.end();
         Duration lifetime = Duration.between(certificate.start(), end);
         double secondsLeft = Duration.between(head.receivedAt(), end).toSeconds();
         if (lifetime.compareTo(SHORT_LIVED) > 0) {
             double days = secondsLeft / Duration.ofDays(1).toSeconds();
-            return metric(CertificateMetrics.DAYS_LEFT, days, probe, head);
+            return metric(CertificateMetrics.DAYS_LEFT, days, head);
         }
         double percent = 100 * secondsLeft / Math.max(1, lifetime.toSeconds());
-        return metric(CertificateMetrics.LIFETIME_LEFT, percent, probe, head);
+        return metric(CertificateMetrics.LIFETIME_LEFT, percent, head);
     }
 
-    /** A reading of each series that a probe may have reported, also before a restart. The values mean nothing. */
-    static List<Metric> series(String probe, Head head) {
+    /**
+     * A reading of each series that a probe may have reported for a server, also before a restart. The values mean nothing.
+     *
+     * @param redirectedTo null for the configured server
+     */
+    static List<Metric> series(String redirectedTo, String probe, Head ofNode) {
+        Head head = head(redirectedTo, probe, ofNode);
         return List.of(
-                metric(CertificateMetrics.DAYS_LEFT, 0, probe, head),
-                metric(CertificateMetrics.LIFETIME_LEFT, 0, probe, head));
+                metric(CertificateMetrics.DAYS_LEFT, 0, head), metric(CertificateMetrics.LIFETIME_LEFT, 0, head));
     }
 
-    private static Metric metric(String name, double value, String probe, Head head) {
-        return new Metric(head.labelled(Map.of(CertificateMetrics.CHECK, probe)), name, Math.floor(value * 100) / 100);
+    private static Head head(String redirectedTo, String probe, Head ofNode) {
+        return ofNode.labelled(
+                redirectedTo == null
+                        ? Map.of(CertificateMetrics.CHECK, probe)
+                        : Map.of(CertificateMetrics.CHECK, probe, CertificateMetrics.HOST, redirectedTo));
+    }
+
+    private static Metric metric(String name, double value, Head head) {
+        return new Metric(head, name, Math.floor(value * 100) / 100);
     }
 
     /** Which certificate it is, for the details of the health check. */

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -135,19 +136,21 @@ final class HttpProbe implements Probe {
         return new Hop(settings.url(), settings.request(), 0, true, System.nanoTime(), new CookieJar());
     }
 
-    /**
-     * Uses a new client, as the last one would resume its TLS session and never see a renewed or expired certificate. The result has
-     * the certificate of the configured address only.
-     */
+    /** Uses a new client, as the last one would resume its TLS session and never see a renewed or expired certificate. */
     private Future<ProbeResult> getWithNewClient(Hop hop, ClientTls trust, Duration limit) {
         HttpTarget once = new HttpTarget(connector, hop.url(), limit, trust);
         Promise<HttpClientRequest> sent = Promise.promise();
         Future<SSLSession> session =
                 sent.future().map(request -> request.connection().sslSession());
+        UrlAuthority server = UrlAuthority.of(hop.url());
+        String host = SeenCertificate.host(trust.certifiedName(server.host()), server.port());
         return get(hop, once, limit, sent)
-                .map(result -> hop.redirects() == 0 && session.succeeded()
-                        ? result.with(trust.path(session.result()))
-                        : result)
+                .map(result -> result.with(
+                        host,
+                        !hop.onServer(),
+                        session.result() == null
+                                ? Optional.ofNullable(session.cause()).flatMap(TlsError::expired)
+                                : trust.path(session.result())))
                 .onComplete(done -> once.close());
     }
 
@@ -222,11 +225,15 @@ final class HttpProbe implements Probe {
     /** The check still passes there, and the rules decide what that is worth. */
     private void noteUnexpectedHost(Hop last, Map<String, Object> details) {
         String host = Redirects.normalHost(UrlAuthority.of(last.url()).host());
-        List<String> expected = settings.checks().landsOn();
-        if (!expected.isEmpty() && expected.stream().map(Redirects::normalHost).noneMatch(host::equals)) {
+        List<String> written = settings.checks().landsOn();
+        String own = UrlAuthority.of(settings.url()).host();
+        boolean expected = written.isEmpty()
+                ? Redirects.isSameSite(own, host)
+                : written.stream().map(Redirects::normalHost).anyMatch(host::equals);
+        if (!expected) {
             details.put(
                     "unexpected_host", filter.quote(UrlAuthority.of(last.url()).host(), 200));
-            details.put("expected_host", String.join(" or ", expected));
+            details.put("expected_host", written.isEmpty() ? own : String.join(" or ", written));
         }
     }
 
@@ -378,7 +385,7 @@ final class HttpProbe implements Probe {
             // the node has answered, with a redirect
             return result.with(Connection.ACCEPTED);
         }
-        return result.causedBy(cause).with(target.connection(cause, connected)).with(TlsError.expired(cause));
+        return result.causedBy(cause).with(target.connection(cause, connected));
     }
 
     private boolean expected(int status) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * @param bodyNot a regular expression that must match nowhere in the page; null for none
  * @param json by JSON pointer, such as {@code /db/status}, the text that the value there must equal
  * @param jsonMetrics by the name of a metric, the JSON pointer to its number
- * @param landsOn the hosts on which the page is expected after its redirects; empty for any
+ * @param landsOn the hosts on which the page is expected after its redirects; empty for that of its address
  */
 public record PageChecks(
         String bodyNot, Map<String, String> json, Map<String, String> jsonMetrics, List<String> landsOn) {
@@ -25,7 +25,7 @@ public record PageChecks(
         landsOn = List.copyOf(landsOn);
     }
 
-    /** For a page that may land on any host. */
+    /** For a page that lands on the host of its address. */
     public PageChecks(String bodyNot, Map<String, String> json, Map<String, String> jsonMetrics) {
         this(bodyNot, json, jsonMetrics, List.of());
     }

@@ -7,6 +7,8 @@ import io.tocsin.model.CheckResult;
 import io.tocsin.model.Connection;
 import io.tocsin.model.HealthCheck;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,7 @@ import java.util.Optional;
  * @param details what was found, for people
  * @param error what was expected and what was found; null if it passed
  * @param values what a plugin has measured, or the numbers of a page; empty for other probes
- * @param certificate the one that expires first on the path to a trusted authority; null if there is no such path
+ * @param certificates one for each server with a path to a trusted authority, in the order of the redirects
  * @param took the response time; null if that is the time of the whole check
  */
 record ProbeResult(
@@ -27,18 +29,18 @@ record ProbeResult(
         Map<String, Object> details,
         String error,
         List<PerformanceValue> values,
-        CertificateValidity certificate,
+        List<SeenCertificate> certificates,
         Duration took) {
     static ProbeResult pass(Map<String, Object> details) {
-        return new ProbeResult(CheckResult.PASS, details, null, List.of(), null, null);
+        return new ProbeResult(CheckResult.PASS, details, null, List.of(), List.of(), null);
     }
 
     static ProbeResult fail(Map<String, Object> details, String error) {
-        return new ProbeResult(CheckResult.FAIL, details, error, List.of(), null, null);
+        return new ProbeResult(CheckResult.FAIL, details, error, List.of(), List.of(), null);
     }
 
     static ProbeResult timeout(Map<String, Object> details, String error) {
-        return new ProbeResult(CheckResult.TIMEOUT, details, error, List.of(), null, null);
+        return new ProbeResult(CheckResult.TIMEOUT, details, error, List.of(), List.of(), null);
     }
 
     /**
@@ -53,7 +55,7 @@ record ProbeResult(
         } else {
             more.put(HealthCheck.ANSWERED_BY_NODE, true);
         }
-        return new ProbeResult(result, more, error, values, certificate, took);
+        return new ProbeResult(result, more, error, values, certificates, took);
     }
 
     /** The same, marked as {@link HealthCheck#unresolved} if that is why no connection came about. */
@@ -63,20 +65,37 @@ record ProbeResult(
         }
         Map<String, Object> more = new LinkedHashMap<>(details);
         more.put(HealthCheck.UNRESOLVED, true);
-        return new ProbeResult(result, more, error, values, certificate, took);
+        return new ProbeResult(result, more, error, values, certificates, took);
     }
 
-    /** The same with the certificates of the server, if they are known. */
-    ProbeResult with(Optional<CertificatePath> path) {
-        return path.map(known -> new ProbeResult(result, details, error, values, known.firstToExpire(), took))
-                .orElse(this);
+    /**
+     * The same with the certificates of a server, if they are known. It was asked before those that the result has already.
+     *
+     * @param host as in {@link SeenCertificate}
+     */
+    ProbeResult with(String host, boolean redirected, Optional<CertificatePath> path) {
+        if (path.isEmpty()) {
+            return this;
+        }
+        List<SeenCertificate> all = new ArrayList<>(certificates);
+        all.removeIf(later -> later.host().equals(host));
+        all.add(0, new SeenCertificate(host, redirected, path.get().firstToExpire()));
+        return new ProbeResult(result, details, error, values, all, took);
+    }
+
+    /** The one that expires first; null if there is none. */
+    CertificateValidity certificate() {
+        return certificates.stream()
+                .map(SeenCertificate::validity)
+                .min(Comparator.comparing(CertificateValidity::end))
+                .orElse(null);
     }
 
     ProbeResult took(Duration time) {
-        return new ProbeResult(result, details, error, values, certificate, time);
+        return new ProbeResult(result, details, error, values, certificates, time);
     }
 
     ProbeResult with(List<PerformanceValue> values) {
-        return new ProbeResult(result, details, error, values, certificate, took);
+        return new ProbeResult(result, details, error, values, certificates, took);
     }
 }

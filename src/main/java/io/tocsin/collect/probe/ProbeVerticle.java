@@ -6,6 +6,7 @@ import io.tocsin.collect.PollLoop;
 import io.tocsin.collect.SourceReporter;
 import io.tocsin.collect.Stagger;
 import io.tocsin.connect.Connector;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.CertificateMetrics;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
@@ -23,9 +24,12 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -43,6 +47,9 @@ public final class ProbeVerticle extends VerticleBase {
 
     /** For so long a pass still tells the reason of the last failure, which an alert about occasional failures quotes. */
     private static final Duration ERROR_REPEATED_FOR = Duration.ofHours(1);
+
+    /** A probe that keeps failing forgets no server, and may be led to another one each time. */
+    private static final int MOST_SERVERS = 100;
 
     private final ProbeSettings settings;
     private final ProbeKind<ProbeSettings.Target> kind;
@@ -64,8 +71,12 @@ public final class ProbeVerticle extends VerticleBase {
 
     private HealthCheck failed;
 
-    /** The metric of the last certificate; null until the cluster knows that the other one is gone. */
-    private String certificateMetric;
+    /**
+     * The metric of each server's last certificate, by its host behind a redirect, or by null for the configured server. The value is null
+     * until the cluster knows that the other metric is gone.
+     */
+    private final Map<String, String> certificateMetrics =
+            Collections.synchronizedMap(BoundedMap.lastUsed(MOST_SERVERS));
 
     /**
      * For one probe.
@@ -194,8 +205,9 @@ public final class ProbeVerticle extends VerticleBase {
                 && ofNode.stream()
                         .noneMatch(other -> other.name().equals(settings.name())
                                 && server.equals(ProbeKind.of(other, kinds).tlsServer(other.target())))) {
-            gone.addAll(CertificateReadings.series(
-                    settings.name(), Head.of(settings.cluster(), settings.node(), now, ttl)));
+            Head head = Head.of(settings.cluster(), settings.node(), now, ttl);
+            gone.addAll(CertificateReadings.series(null, settings.name(), head));
+            redirectedHosts().forEach(host -> gone.addAll(CertificateReadings.series(host, settings.name(), head)));
         }
         Set<String> metrics = new TreeSet<>(kind.metrics(settings.target()));
         ofNode.stream()
@@ -297,10 +309,14 @@ public final class ProbeVerticle extends VerticleBase {
             found.add(health);
         }
         answer.values().forEach(value -> found.add(labelled(metric(value.label(), value.value(), head))));
-        if (answer.certificate() != null) {
-            Metric left = CertificateReadings.left(answer.certificate(), settings.name(), head);
-            found.add(labelled(left));
-            endOtherCertificateMetric(left);
+        for (SeenCertificate seen : answer.certificates()) {
+            Metric left = CertificateReadings.left(seen, settings.name(), head);
+            Head described = left.head().describedBy(settings.labels());
+            found.add(left.with(described.describedBy(Map.of(CertificateMetrics.HOST, seen.host()))));
+            endOtherCertificateMetric(seen.redirected() ? seen.host() : null, left);
+        }
+        if (answer.result() == CheckResult.PASS) {
+            endCertificatesOffTheWay(answer, head);
         }
         return found;
     }
@@ -317,21 +333,44 @@ public final class ProbeVerticle extends VerticleBase {
      * Ends the alert on a former certificate of the other kind, whose series gets no more readings. That certificate may have been
      * seen before a restart, so the first reading counts as a change.
      */
-    private void endOtherCertificateMetric(Metric present) {
-        if (present.name().equals(certificateMetric)) {
+    private void endOtherCertificateMetric(String redirectedTo, Metric present) {
+        if (present.name().equals(certificateMetrics.put(redirectedTo, present.name()))) {
             return;
         }
-        certificateMetric = present.name();
         String reason = "probe " + settings.name() + " reports " + present.name() + " for the present certificate";
-        List<Telemetry> gone = CertificateReadings.series(settings.name(), present.head()).stream()
+        List<Telemetry> gone = CertificateReadings.series(redirectedTo, settings.name(), present.head()).stream()
                 .filter(other -> !other.name().equals(present.name()))
                 .<Telemetry>map(other -> SystemState.gone(other, reason, present.receivedAt()))
                 .toList();
         reporter.sendLast(gone).onSuccess(evaluated -> {
             if (!evaluated) {
-                certificateMetric = null;
+                certificateMetrics.put(redirectedTo, null);
             }
         });
+    }
+
+    /** Ends the alerts on the servers that a check has passed without. One that fails may only have stopped short of them. */
+    private void endCertificatesOffTheWay(ProbeResult passed, Head head) {
+        for (String host : redirectedHosts()) {
+            if (passed.certificates().stream()
+                    .noneMatch(seen -> seen.redirected() && seen.host().equals(host))) {
+                String reason = "probe " + settings.name() + " is no longer redirected to " + host;
+                List<Telemetry> gone = CertificateReadings.series(host, settings.name(), head).stream()
+                        .<Telemetry>map(one -> SystemState.gone(one, reason, head.receivedAt()))
+                        .toList();
+                reporter.sendLast(gone).onSuccess(evaluated -> {
+                    if (evaluated) {
+                        certificateMetrics.remove(host);
+                    }
+                });
+            }
+        }
+    }
+
+    private List<String> redirectedHosts() {
+        return Arrays.stream(certificateMetrics.keySet().toArray(new String[0]))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     private static double millis(Duration time) {

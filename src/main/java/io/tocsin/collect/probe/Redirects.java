@@ -55,6 +55,13 @@ final class Redirects {
         return host.replaceAll("^\\[|[\\].]$", "").toLowerCase(Locale.ROOT);
     }
 
+    /** Whether two hosts differ only in {@code www.}, as a domain and its site do. Another name below it may be a status page. */
+    static boolean isSameSite(String one, String other) {
+        return normalHost(one)
+                .replaceFirst("^www\\.", "")
+                .equals(normalHost(other).replaceFirst("^www\\.", ""));
+    }
+
     private static boolean usesTls(URI url) {
         return "https".equalsIgnoreCase(url.getScheme());
     }

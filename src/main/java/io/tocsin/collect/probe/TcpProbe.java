@@ -46,7 +46,7 @@ final class TcpProbe implements Probe {
     @Override
     public Future<ProbeResult> check() {
         return tls == null
-                ? connect(client::connect, socket -> ProbeResult.pass(details))
+                ? connect(client::connect, socket -> ProbeResult.pass(details)).otherwise(this::lost)
                 : tls.current().compose(this::shakeHands);
     }
 
@@ -58,13 +58,15 @@ final class TcpProbe implements Probe {
         client = once;
         // a dot at the end of a name matters to the lookup alone
         String name = trust.certifiedName(target.host().replaceFirst("\\.$", ""));
+        String host = SeenCertificate.host(name, target.port());
         return connect(
                         address -> once.connect(new ConnectOptions()
                                 .setRemoteAddress(address)
                                 .setHost(name)
                                 .setPort(target.port())
                                 .setSsl(true)),
-                        socket -> ProbeResult.pass(details).with(trust.path(socket.sslSession())))
+                        socket -> ProbeResult.pass(details).with(host, false, trust.path(socket.sslSession())))
+                .otherwise(cause -> lost(cause).with(host, false, TlsError.expired(cause)))
                 .onComplete(done -> once.close());
     }
 
@@ -77,8 +79,7 @@ final class TcpProbe implements Probe {
                     // what the server says from now on is not worth a log line
                     socket.exceptionHandler(late -> {}).close();
                     return passed;
-                })
-                .otherwise(this::lost);
+                });
     }
 
     @Override
@@ -102,7 +103,6 @@ final class TcpProbe implements Probe {
         String expected = TlsError.is(cause) ? "" : ", expected an open port";
         return ProbeResult.fail(details, where + ConnectError.words(cause) + expected)
                 .causedBy(cause)
-                .with(ConnectError.connection(cause, false))
-                .with(TlsError.expired(cause));
+                .with(ConnectError.connection(cause, false));
     }
 }

@@ -78,7 +78,9 @@ public final class RecordedProbe {
                     saved.getJsonObject("details").getMap(),
                     saved.getString("error"),
                     List.of(),
-                    saved.getBoolean("certificate") ? certificate.apply(clock.instant()) : null,
+                    saved.getBoolean("certificate")
+                            ? List.of(new SeenCertificate(settings.name(), false, certificate.apply(clock.instant())))
+                            : List.of(),
                     Duration.ofMillis(saved.getLong("took_ms")));
             return Future.future(done -> clock.after(result.took().withNanos(0), () -> done.complete(result)));
         };

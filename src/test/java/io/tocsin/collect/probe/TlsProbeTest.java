@@ -55,6 +55,7 @@ class TlsProbeTest {
     private Vertx vertx;
     private ClientTlsSettings trust;
     private ProxySettings proxies = ProxySettings.NONE;
+    private boolean follows;
 
     @BeforeEach
     void trustTheRoot(Vertx vertx) {
@@ -206,6 +207,51 @@ class TlsProbeTest {
     }
 
     @Test
+    void everyCertificateOnTheWayCounts() throws Exception {
+        follows = true;
+        IssuedCertificate ending = CA.server("login.test", -89, 1);
+        IssuedCertificate last = CA.server("www.shop.test", -10, 80);
+        TlsServer domain = serve(SHOP, CA);
+        TlsServer login = serve(ending, CA);
+        TlsServer site = serve(last, CA);
+        domain.redirect("https://login.test:" + login.port() + "/");
+        login.redirect("https://www.shop.test:" + site.port() + "/");
+        Probe probe = probe("https", domain.port());
+
+        assertPasses(probe, ending);
+        assertThat(check(probe).certificates())
+                .containsExactly(
+                        new SeenCertificate("shop.test:" + domain.port(), false, SHOP.validity()),
+                        new SeenCertificate("login.test:" + login.port(), true, ending.validity()),
+                        new SeenCertificate("www.shop.test:" + site.port(), true, last.validity()));
+
+        IssuedCertificate expired = CA.server("login.test", -91, -1);
+        login.present(expired, CA);
+        assertThat(check(probe).certificates())
+                .extracting(SeenCertificate::validity)
+                .containsExactly(SHOP.validity(), expired.validity());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop.test, www.shop.test, false",
+        "www.shop.test, shop.test, false",
+        "shop.test, status.shop.test, true",
+        "shop.test, parked.test, true"
+    })
+    void pageWithoutLandsOnIsExpectedOnItsOwnHost(String from, String to, boolean moved) throws Exception {
+        follows = true;
+        TlsServer first = serve(CA.server(from, -1, 89), CA);
+        first.redirect("https://" + to + ":" + serve(CA.server(to, -1, 89), CA).port() + "/");
+
+        ProbeResult result = check(probe("https", from, first.port()));
+
+        assertThat(result.error()).isNull();
+        assertThat(result.details().get("unexpected_host")).isEqualTo(moved ? to : null);
+        assertThat(result.details().get("expected_host")).isEqualTo(moved ? from : null);
+    }
+
+    @Test
     void replacedFileOfAuthoritiesIsUsedAndAnUnusableOneIsNoFailureOfTheServer() throws Exception {
         IssuedCertificate selfSigned = IssuedCertificate.root(HOST, -1, 89);
         Probe probe = probe("https", serve(selfSigned).port());
@@ -231,7 +277,8 @@ class TlsProbeTest {
     void lifetimeChoosesTheMetric(double from, double to, String name, double value) {
         IssuedCertificate issued = CA.server(HOST, from, to);
         Instant now = issued.validity().end().minusSeconds((long) (to * 86_400));
-        Metric left = CertificateReadings.left(issued.validity(), "shop", Head.of("c", "n1", now, PATIENT));
+        Metric left = CertificateReadings.left(
+                new SeenCertificate(HOST, false, issued.validity()), "shop", Head.of("c", "n1", now, PATIENT));
         assertThat(left.name()).isEqualTo(name);
         assertThat(left.value()).isCloseTo(value, within(0.011));
     }
@@ -284,7 +331,8 @@ class TlsProbeTest {
         URI url = URI.create("https://" + host + ":" + port + "/");
         return kind.equals("tcp")
                 ? new TcpProbe(vertx, connector, new ProbeSettings.Tcp(host, port, trust), PATIENT)
-                : new HttpProbe(vertx, connector, new ProbeSettings.Http(url, 0, null, Map.of(), trust), PATIENT);
+                : new HttpProbe(
+                        vertx, connector, new ProbeSettings.Http(url, 0, null, Map.of(), trust, follows), PATIENT);
     }
 
     private static ProbeResult check(Probe probe) throws Exception {

@@ -56,6 +56,7 @@ class CertificateAlertsTest {
                       component: shop
                       every: 5s
                       timeout: 5s
+                      follow_redirects: true
                       http: https://127.0.0.1:%d/
                       tls: {ca: '%s', server_name: shop.test}
                 """.formatted(site.port(), CA.write(folder.resolve("ca.pem"))));
@@ -71,6 +72,7 @@ class CertificateAlertsTest {
     @Test
     void alertOutlastsTheExpiryAndEndsWithItsCertificateOrItsProbe() {
         JsonObject alert = awaitFiring(DAYS);
+        assertThat(alert.getString("message")).startsWith("the certificate of shop.test:" + site.port() + " has ");
         assertThat(alert.getString("subject")).isEqualTo("web-1/certificate_days_left{check=shop}");
 
         site.present(CA.server("shop.test", -91, -1));
@@ -94,6 +96,29 @@ class CertificateAlertsTest {
         tocsin.config(
                 "collect: {probes: {shop: {node: web-1, component: shop, tcp: '127.0.0.1:" + site.port() + "'}}}");
         tocsin.run("reload");
+        tocsin.skipping(60).until(() -> open(DAYS).isEmpty());
+    }
+
+    @Test
+    void certificateBehindARedirectHasItsOwnAlertWhileTheWayLeadsThere() throws Exception {
+        TlsServer www = new TlsServer(vertx, new HttpServerOptions(), CA.server("localhost", -89, 1));
+        String host = "localhost:" + www.port();
+        site.present(CA.server("shop.test", -1, 89));
+        site.redirect("https://" + host + "/");
+        JsonObject alert = tocsin.skipping(120)
+                .until(
+                        () -> open(DAYS),
+                        all -> all.size() == 1
+                                && all.get(0).getString("subject").contains(host))
+                .get(0);
+        assertThat(alert.getString("severity")).isEqualTo("critical");
+        assertThat(alert.getString("message")).startsWith("the certificate of " + host + " has ");
+
+        site.answer(500);
+        awaitFiring("health_check_failed");
+        assertThat(open(DAYS)).singleElement().returns(alert.getString("id"), same -> same.getString("id"));
+
+        site.answer(200);
         tocsin.skipping(60).until(() -> open(DAYS).isEmpty());
     }
 
