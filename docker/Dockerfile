@@ -29,7 +29,7 @@ COPY --from=build /opt/tocsin /opt/tocsin
 COPY target/package/echo echo
 # The link is for "docker exec NAME tocsin status". A new volume inherits the owner of the folder that it covers.
 RUN ln -s /opt/tocsin/tocsin /usr/local/bin/tocsin \
- && install -d -o 10001 -g 10001 /var/lib/tocsin
+ && install -d -m 700 -o 10001 -g 10001 /var/lib/tocsin
 
 # Java's default heap is only a quarter of the memory limit. The other 30 % are for classes, threads and network buffers.
 # No performance file is written, as the image has no tools that read it. JNA, which reads the figures of processes for snapshots,
@@ -38,7 +38,7 @@ ENV TOCSIN_JAVA_OPTS="-XX:MaxRAMPercentage=70 -XX:-UsePerfData -Djna.tmpdir=/var
 # With this, "tocsin expose" prints the steps for a container, among them a health check that knows TLS.
 ENV TOCSIN_IMAGE=true
 VOLUME /var/lib/tocsin
-# 5701 (Hazelcast) and 5702 (the event bus) are not exposed, because without a key any process that reaches them can join.
+# 5701 (Hazelcast) and 5702 (the event bus) are not exposed, because only members and joined applications need them.
 EXPOSE 8626
 # The id is numeric for Kubernetes' runAsNonRoot, and above those that hosts give their users.
 USER 10001:10001

@@ -3,6 +3,7 @@ package io.tocsin.plugin;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Text;
 import io.tocsin.platform.files.FileErrors;
+import io.tocsin.platform.files.PrivateFiles;
 import io.vertx.core.Deployable;
 import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
@@ -72,7 +73,7 @@ public final class PluginJar implements AutoCloseable {
         requireReadable(settings.jar());
         Path copy = null;
         try (InputStream content = Files.newInputStream(settings.jar())) {
-            copy = Files.createTempFile(Files.createDirectories(folder), settings.name() + "-", ".jar");
+            copy = Files.createTempFile(PrivateFiles.createFolder(folder), settings.name() + "-", ".jar");
             Files.copy(content, copy, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException fault) {
             if (copy != null) {

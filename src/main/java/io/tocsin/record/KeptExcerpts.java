@@ -1,6 +1,7 @@
 package io.tocsin.record;
 
 import io.tocsin.model.Limit;
+import io.tocsin.platform.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -84,7 +85,7 @@ public final class KeptExcerpts {
      */
     public int keep(String alertId, Excerpt excerpt) throws IOException {
         byte[] bytes = excerpt.bytes();
-        Files.createDirectories(folder(settings));
+        PrivateFiles.createFolder(folder(settings));
         // the recorder makes up for it with its oldest files
         if (RecordingFolder.room(folder(settings)) + RecordingFolder.bytes(RecordingFolder.files(settings.folder()))
                 < bytes.length) {
@@ -93,7 +94,7 @@ public final class KeptExcerpts {
         Path part = folder(settings).resolve("next.part");
         try {
             Files.deleteIfExists(part);
-            Files.write(Files.createFile(part, RecordingFileWriter.ownerOnly(part)), bytes);
+            Files.write(Files.createFile(part, PrivateFiles.ownerOnly(part)), bytes);
             Files.setLastModifiedTime(part, FileTime.from(excerpt.to()));
             Files.move(part, file(alertId), StandardCopyOption.ATOMIC_MOVE);
         } finally {

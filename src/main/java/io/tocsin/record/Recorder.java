@@ -6,8 +6,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
+import io.tocsin.platform.files.PrivateFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
@@ -133,7 +133,7 @@ public final class Recorder implements AutoCloseable {
             LongSupplier room)
             throws IOException {
         Recorder recorder = new Recorder(settings, header, registry, maxQueued, room);
-        Files.createDirectories(settings.folder());
+        PrivateFiles.createFolder(settings.folder());
         if (recorder.makeRoom(0)) {
             recorder.openFile();
         } else {
@@ -318,7 +318,7 @@ public final class Recorder implements AutoCloseable {
 
     private void reopen() throws IOException {
         failedAtNanos = System.nanoTime();
-        Files.createDirectories(settings.folder());
+        PrivateFiles.createFolder(settings.folder());
         if (!makeRoom(ROOM_TO_RESUME)) {
             return;
         }

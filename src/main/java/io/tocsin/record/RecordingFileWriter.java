@@ -1,6 +1,7 @@
 package io.tocsin.record;
 
 import io.tocsin.platform.binary.BinaryWriter;
+import io.tocsin.platform.files.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -11,8 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
@@ -37,7 +36,7 @@ final class RecordingFileWriter implements AutoCloseable {
     RecordingFileWriter(Path path, RecordingHeader header) throws IOException {
         this.path = path;
         this.channel = FileChannel.open(
-                path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), ownerOnly(path));
+                path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), PrivateFiles.ownerOnly(path));
         try {
             writeHeader(header);
         } catch (IOException fault) {
@@ -61,15 +60,6 @@ final class RecordingFileWriter implements AutoCloseable {
         writeBytes(magic.flip());
         byte[] text = header.write().getBytes(StandardCharsets.UTF_8);
         writeFrame(FrameFormat.HEADER, text, text.length);
-    }
-
-    static FileAttribute<?>[] ownerOnly(Path path) {
-        boolean posix = path.getFileSystem().supportedFileAttributeViews().contains("posix");
-        return posix
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
     }
 
     Path path() {

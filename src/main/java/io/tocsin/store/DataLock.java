@@ -1,5 +1,6 @@
 package io.tocsin.store;
 
+import io.tocsin.platform.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -132,7 +133,7 @@ final class DataLock implements AutoCloseable {
 
     private static Path created(Path directory) {
         try {
-            return Files.createDirectories(directory).toRealPath();
+            return PrivateFiles.createFolder(directory).toRealPath();
         } catch (IOException fault) {
             throw new StoreException(
                     "data folder " + directory + " cannot be created (" + SqlErrors.text(fault)
@@ -145,7 +146,9 @@ final class DataLock implements AutoCloseable {
         FileChannel channel;
         try {
             channel = FileChannel.open(
-                    file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                    file,
+                    Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
+                    PrivateFiles.ownerOnly(file));
         } catch (IOException fault) {
             refuseIfLocked(directory, file);
             throw fault;

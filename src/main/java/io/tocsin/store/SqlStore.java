@@ -181,6 +181,7 @@ public final class SqlStore implements Store {
         try {
             DataLock data = DataLock.of(settings.data());
             resources.push(data);
+            DataFolder.tighten(settings.data());
             database.openFile().ifPresent(file -> {
                 DataLock lock = data.covers(file.directory()) ? data : DataLock.of(file.directory());
                 resources.push(lock);

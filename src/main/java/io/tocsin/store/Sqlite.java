@@ -1,6 +1,7 @@
 package io.tocsin.store;
 
 import io.tocsin.model.Text;
+import io.tocsin.platform.files.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.sqlite.ProgressHandler;
@@ -98,6 +100,8 @@ final class Sqlite implements Database {
         } else {
             create(files);
         }
+        // they may be outside of the data folder; SQLite gives a new journal the permissions of the main file
+        List.of(files.main(), files.journal(), files.index()).forEach(PrivateFiles::tighten);
         check();
         if (!hasCurrentSchema()) {
             Schema.migrate(source(true), file.toString(), "");

@@ -2,6 +2,7 @@ package io.tocsin.store;
 
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
+import io.tocsin.platform.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -382,6 +383,7 @@ final class SqliteFile {
             Files.deleteIfExists(place.fresh());
             throw full;
         }
+        PrivateFiles.tighten(place.fresh());
         String kept = temporary == null ? moveForeignAside() : "";
         releaseOriginal();
         place.useFresh();

@@ -28,6 +28,7 @@ public final class StoreFiles implements AutoCloseable {
         try {
             DataLock data = DataLock.of(settings.data());
             files.locks.push(data);
+            DataFolder.tighten(settings.data());
             Database.of(settings)
                     .openFile()
                     .map(SqliteFile::directory)

@@ -1,6 +1,7 @@
 package io.tocsin.store;
 
 import io.tocsin.platform.files.FileErrors;
+import io.tocsin.platform.files.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -115,7 +116,7 @@ final class WriteCounter {
     synchronized void save() {
         try {
             if (confirmed > 0) {
-                Files.writeString(file, folderId + "\n" + place + "\n" + confirmed + "\n");
+                PrivateFiles.write(file, folderId + "\n" + place + "\n" + confirmed + "\n");
             }
         } catch (IOException fault) {
             LOG.debug("{} is not written: {}", file, FileErrors.reason(fault));

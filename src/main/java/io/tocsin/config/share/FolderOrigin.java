@@ -1,5 +1,6 @@
 package io.tocsin.config.share;
 
+import io.tocsin.platform.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ public enum FolderOrigin {
      */
     public void write(Path data) throws IOException {
         if (this != KEPT && Files.notExists(data.resolve(marker))) {
-            Files.createFile(Files.createDirectories(data).resolve(marker));
+            PrivateFiles.write(PrivateFiles.createFolder(data).resolve(marker), "");
         }
         for (FolderOrigin other : MARKED) {
             if (other != this && Files.exists(data.resolve(other.marker))) {

@@ -1,6 +1,7 @@
 package io.tocsin.platform.process;
 
 import io.tocsin.model.Text;
+import io.tocsin.platform.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ final class SiteSizeNote {
         try {
             // the file may belong to another user, and no note is safer than an outdated one
             Files.deleteIfExists(file);
-            Files.writeString(file, size + "\n");
+            PrivateFiles.write(file, size + "\n");
         } catch (IOException failure) {
             LOG.warn(
                     "⚠️ the size of the site cannot be noted, so the next start may choose another garbage collector: {}",
