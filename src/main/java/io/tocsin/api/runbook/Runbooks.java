@@ -45,6 +45,20 @@ public final class Runbooks {
         return new Runbooks(project == null ? List.of(here) : List.of(project, here));
     }
 
+    /** The folders to which the paths of runbooks are relative, the one with the rules first, and the working folder last. */
+    public List<Path> roots() {
+        return roots;
+    }
+
+    /** Whether a file has the content of the shipped runbook with this path, which is shown where that file is missing. */
+    public static boolean isAsShipped(String runbook, Path file) {
+        try (InputStream shipped = Runbooks.class.getResourceAsStream(IN_JAR + runbook)) {
+            return shipped != null && Arrays.equals(shipped.readAllBytes(), Files.readAllBytes(file));
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
     /** A runbook cannot be shown; the message is a sentence for its reader, without its full stop. */
     public static final class UnavailableException extends Exception {
         private static final long serialVersionUID = 1;
@@ -146,7 +160,7 @@ public final class Runbooks {
     }
 
     /** The path without {@code ./}, if it leads to a Markdown file and cannot leave the folder where it begins. */
-    static Optional<String> markdownBelow(String path) {
+    public static Optional<String> markdownBelow(String path) {
         List<String> parts = Arrays.stream(path.split("/", -1))
                 .filter(part -> !part.equals("."))
                 .toList();

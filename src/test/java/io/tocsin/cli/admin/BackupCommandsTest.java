@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.tocsin.Slow;
 import io.tocsin.cli.CliFixture;
 import io.tocsin.cli.CliFixture.Result;
+import io.tocsin.client.MemberKey;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigOrigin;
 import io.tocsin.config.Overrides;
@@ -117,6 +118,43 @@ class BackupCommandsTest {
                 .doesNotContain("app7.yaml");
         assertThat(run("backup", folder.resolve("other.zip"), "-o", "json").out())
                 .contains("app7.yaml");
+    }
+
+    @Test
+    void runbooksOfUsersAndTheAuthorityOfTheMailServerComeBackInAPrivateDataFolder() throws IOException {
+        store("main");
+        Files.setPosixFilePermissions(data.resolve("tocsin.db"), PosixFilePermissions.fromString("rw-r--r--"));
+        write("rules/threshold/cpu.drl", ".runbook(\"wiki/ops team/cpu.md#first\")");
+        write("rules/limits.csv", "metric,runbook\r\ndepth,queue.md\r\n");
+        List<String> own = List.of(
+                "wiki/ops team/cpu.md",
+                "wiki/ops team/linked.md",
+                "queue.md",
+                "docs/runbooks/shop.md",
+                "docs/runbooks/disk.md",
+                "secrets/ca.pem");
+        for (String name : own) {
+            write(name, name.endsWith(".pem") ? MemberKey.generate().fileText() : "# " + name);
+        }
+        write("README.md", "no runbook");
+        write("docs/runbooks/cpu.md", Files.readString(Path.of("docs/runbooks/cpu.md")));
+        write(
+                "tocsin.yaml",
+                "rules: {path: " + home
+                        + "/rules}\nreceivers: {mail: {server: 'smtp.invalid:587', from: a@example.org, to: b@example.org, ca: "
+                        + home + "/secrets/ca.pem}}\n");
+        backUp();
+        Path lost = Files.move(home, folder.resolve("lost"));
+
+        Result restored = run("restore", backup);
+
+        assertThat(restored.code()).as(restored.err()).isZero();
+        own.forEach(name -> assertThat(home.resolve(name)).hasSameTextualContentAs(lost.resolve(name)));
+        assertThat(home.resolve("README.md")).doesNotExist();
+        assertThat(home.resolve("docs/runbooks/cpu.md")).as("the jar has it").doesNotExist();
+        assertThat(Files.getPosixFilePermissions(data)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        assertThat(Files.getPosixFilePermissions(data.resolve("tocsin.db")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.tocsin.cli.admin.backup;
 
+import io.tocsin.api.runbook.Runbooks;
 import io.tocsin.collect.metrics.ExportersReader;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.evaluate.parse.RuleFolderListing;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * Where the files of a member are, by their names in a backup: {@code tocsin.db}, {@code session.key}, {@code tocsin.yaml},
- * {@code rules/…}, {@code exporters/…}, and {@code files/KEY} for the file that a key of the configuration names, such as
+ * {@code rules/…}, {@code exporters/…}, {@code runbooks/PATH}, and {@code files/KEY} for the file that a key of the configuration names, such as
  * {@code files/accounts.users_file}.
  */
 public final class FileLocations {
@@ -37,6 +38,11 @@ public final class FileLocations {
     static final String RULES = "rules/";
 
     static final String EXPORTERS = "exporters/";
+
+    /** Runbooks beside the rules folder, and those of the working folder if that is another one. */
+    private static final String RUNBOOKS = "runbooks/";
+
+    private static final String WORKING_RUNBOOKS = "working-runbooks/";
     private static final String SESSION_KEY = "session.key";
     private static final String NAMED = "files/";
     private static final String FILE_KEY = "_file";
@@ -50,7 +56,7 @@ public final class FileLocations {
             Pattern.compile("collect\\.probes\\..{1,64}\\.json(\\./|_metrics\\.).*+");
 
     private static final Pattern CLIENT_CERTIFICATES =
-            Pattern.compile("collect\\.(probes|queries|scrape)\\..+\\.tls\\.(ca|cert|key)");
+            Pattern.compile("collect\\.(probes|queries|scrape)\\..+\\.tls\\.(ca|cert|key)|receivers\\.[^.]+\\.ca");
 
     /** Each incoming webhook has one of these keys. */
     private static final Pattern WEBHOOK =
@@ -139,6 +145,10 @@ public final class FileLocations {
         return config.resolveSibling("exporters");
     }
 
+    private List<Path> runbookRoots() {
+        return Runbooks.beside(rules()).roots();
+    }
+
     private String value(String key) {
         LoadedConfig.Value value = values.get(key);
         return value == null ? "" : value.shown();
@@ -151,6 +161,10 @@ public final class FileLocations {
         }
         if (name.startsWith(EXPORTERS)) {
             return Optional.of(exporters().resolve(Path.of(name).getFileName()));
+        }
+        if (name.startsWith(RUNBOOKS) || name.startsWith(WORKING_RUNBOOKS)) {
+            Path root = name.startsWith(RUNBOOKS) ? runbookRoots().get(0) : Path.of("");
+            return Runbooks.markdownBelow(name.substring(name.indexOf('/') + 1)).map(root::resolve);
         }
         return switch (name) {
             case DATABASE -> onServer() ? Optional.empty() : Optional.of(StoreFiles.database(store()));
@@ -165,14 +179,18 @@ public final class FileLocations {
 
     /** The key that names a file; empty for a file that has a fixed place. */
     static String key(String name) {
-        return name.startsWith(RULES)
+        return followsRules(name)
                 ? "rules.path"
                 : name.equals(DATABASE) ? "store.url" : name.startsWith(NAMED) ? name.substring(NAMED.length()) : "";
     }
 
+    private static boolean followsRules(String name) {
+        return name.startsWith(RULES) || name.startsWith(RUNBOOKS);
+    }
+
     /** The option value that puts a file where it is. */
     String setting(String name) {
-        Path place = name.startsWith(RULES) ? rules() : of(name).orElseThrow();
+        Path place = followsRules(name) ? rules() : of(name).orElseThrow();
         return key(name) + "=" + (name.equals(DATABASE) ? SQLITE : "") + place;
     }
 
@@ -204,6 +222,13 @@ public final class FileLocations {
         SortedMap<String, Path> files = new TreeMap<>();
         rules(rules()).forEach((name, path) -> files.put(RULES + name, path));
         mappings(ExportersReader.folder(config)).forEach(path -> files.put(EXPORTERS + path.getFileName(), path));
+        List<Path> naming = Stream.concat(
+                        files.values().stream(), Stream.of(config).filter(Files::isRegularFile))
+                .toList();
+        for (Path root : runbookRoots()) {
+            String prefix = root.equals(runbookRoots().get(0)) ? RUNBOOKS : WORKING_RUNBOOKS;
+            OwnRunbooks.below(root, naming).forEach((name, path) -> files.put(prefix + name, path));
+        }
         Stream.concat(
                         Stream.of(SESSION_KEY, CONFIG),
                         named().filter(key -> !isForeign(key)).map(key -> NAMED + key))

@@ -74,9 +74,12 @@ final class RestoredFile {
             StoreFiles.refuseNewer(fresh.unfinished(), backup.toString());
         }
         FileOwner.copy(former ? real : folder, fresh.unfinished());
-        Files.setPosixFilePermissions(
-                fresh.unfinished(),
-                former ? Files.getPosixFilePermissions(real) : PosixFilePermissions.fromString(entry.mode()));
+        // a database stays its owner's alone, whoever could read it under an earlier release
+        if (!isDatabase()) {
+            Files.setPosixFilePermissions(
+                    fresh.unfinished(),
+                    former ? Files.getPosixFilePermissions(real) : PosixFilePermissions.fromString(entry.mode()));
+        }
     }
 
     private boolean isEqual() throws IOException {
