@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param people by name, the receivers that reach a person, in order
  * @param rotas by name, who is on call when
  * @param personSettings by name, what {@code oncall.people} says of a person
- * @param countryCodes how the numbers that people enter themselves may begin, such as {@code +43}; null for in any way
+ * @param countryCodes how the numbers that people enter themselves may begin, such as {@code +43}; null for as one that is in use
  * @param shiftNotices whether people are told of their shifts
  * @param defaultRoutes by receiver, what it gets from the default routing: the key {@code alerts}
  * @param zones in which hours are read; null where no configuration says so, as in a scenario

@@ -145,17 +145,6 @@ class PeopleCommandsTest {
     }
 
     @Test
-    void checkWarnsWhileNumbersOfAnyCountryCanBeEntered() throws IOException {
-        String rules = Files.createDirectory(folder.resolve("drl")).toString();
-        assertThat(cli.run(configured("check", rules)).out()).contains("oncall.country_codes");
-        assertThat(cli.run(configured("check", rules, "--set", "oncall.country_codes=+43"))
-                        .out())
-                .doesNotContain("country_codes");
-        Files.writeString(config, "oncall: {people: {ann: {}}}");
-        assertThat(cli.run(configured("check", rules)).out()).doesNotContain("country_codes");
-    }
-
-    @Test
     void changeOfTheZoneKeepsSeveritiesAndTheAbsenceOfQuietHours() {
         String person = """
                 {"reachable": true, "quiet_hours": null, "default_quiet_hours": "22:00-07:00",

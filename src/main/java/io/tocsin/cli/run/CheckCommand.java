@@ -331,7 +331,6 @@ public final class CheckCommand extends Subcommand {
             if (loaded != null) {
                 found.addAll(RotaCheck.gaps(loaded, now));
                 found.addAll(RotaCheck.changes(loaded, inForce, now));
-                found.addAll(RotaCheck.anyCountry(loaded));
             }
         }
 

@@ -26,8 +26,11 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +46,10 @@ final class WayChanges implements WayRequests {
 
     /** A test whose results are missing for longer, perhaps as its member has stopped, does not prevent the next one. */
     private static final Duration USUAL_TEST = Duration.ofMinutes(2);
+
+    /** The codes of E.164 that have one or two digits; all others have three. */
+    private static final Pattern COUNTRY_CODE =
+            Pattern.compile("\\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\\d{3})");
 
     private final SecureRandom random = new SecureRandom();
     private final OnCall onCall;
@@ -184,14 +191,29 @@ final class WayChanges implements WayRequests {
 
     /** The refusal of a number that {@code oncall.country_codes} does not allow; else null. */
     private ReplyException unlessAllowed(String number) {
-        List<String> codes = onCall.settings().countryCodes();
-        if (codes == null || codes.stream().anyMatch(number::startsWith)) {
+        List<String> listed = onCall.settings().countryCodes();
+        List<String> codes = listed == null ? countriesInUse() : listed;
+        // the first number of an installation tells its country
+        if (listed == null && codes.isEmpty() || codes.stream().anyMatch(number::startsWith)) {
             return null;
         }
         return Refusals.of(
                 Failure.INVALID,
                 "phone: has a country code that is not in oncall.country_codes; allowed: "
                         + (codes.isEmpty() ? "none" : String.join(", ", codes)));
+    }
+
+    /** The country codes of the numbers that are configured or confirmed. */
+    private List<String> countriesInUse() {
+        return onCall.settings().personSettings().keySet().stream()
+                .flatMap(person -> onCall.ways(person).stream())
+                .flatMap(ways -> Stream.of(ways.configured().phone(), ways.number()))
+                .filter(Objects::nonNull)
+                .flatMap(number -> COUNTRY_CODE.matcher(number).results())
+                .map(MatchResult::group)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private void send(String person, PendingNumber pending, String code) {

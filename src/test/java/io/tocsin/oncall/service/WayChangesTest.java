@@ -182,6 +182,14 @@ class WayChangesTest {
         assertNotified("ann/sms 0", "ann/call 3");
     }
 
+    @ParameterizedTest
+    @CsvSource({"+882 1234 5678", "+49 170 1234567", "+423 660 1234"})
+    void withoutAListOfCountriesOnlyThoseInUseGetACode(String number) {
+        assertThatThrownBy(() -> requests.sendCode("ann", number, null).await())
+                .hasMessageEndingWith("not in oncall.country_codes; allowed: +43");
+        assertThat(sent).isEmpty();
+    }
+
     @Test
     void numberCountsOnceItsCodeIsEntered() {
         services.report("ann", WayKind.SMS, "the number does not exist").await();

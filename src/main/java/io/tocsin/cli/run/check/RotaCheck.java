@@ -70,19 +70,6 @@ public final class RotaCheck {
         }
     }
 
-    /** A warning if calls or SMS are set up, and people can have them sent to any country. */
-    public static List<RuleProblem> anyCountry(LoadedConfig loaded) {
-        OnCallSettings onCall = loaded.settings().onCall();
-        boolean byPhone = loaded.values().stream().anyMatch(value -> value.key().startsWith("phone."));
-        return !byPhone || onCall.countryCodes() != null
-                ? List.of()
-                : List.of(ReferenceCheck.warning(
-                        loaded,
-                        "phone.",
-                        "people can enter a number in any country, and have it called or texted at your cost",
-                        "list the allowed ones in oncall.country_codes, such as [\"+43\", \"+49\"]"));
-    }
-
     /** A warning for each receiver of one person in a rota that gets every critical alert, whoever is on duty. */
     public static List<RuleProblem> phonesOffDuty(List<ExternalReference> references, LoadedConfig loaded) {
         Recipients recipients = ReferenceCheck.recipients(loaded);
