@@ -22,7 +22,7 @@ x-member: &member
   stop_grace_period: 15s
   depends_on:
     postgres: {condition: service_healthy}
-  secrets: [postgres_password, slack_url, pagerduty_key]
+  secrets: [members_key, postgres_password, slack_url, pagerduty_key]
 
 x-settings: &settings
   # A published port reaches the container's own address, not its loopback. There are no accounts, so the ports are published only
@@ -32,6 +32,9 @@ x-settings: &settings
   TOCSIN__STORE__URL: postgresql://tocsin@postgres:5432/tocsin
   # Secrets are files, because docker inspect shows variables and child processes inherit them.
   TOCSIN__STORE__PASSWORD_FILE: /run/secrets/postgres_password
+  # This PostgreSQL has no certificate, and only the members share its network. For one elsewhere, write verify-full.
+  TOCSIN__STORE__TLS: prefer
+  TOCSIN__HAZELCAST__KEY_FILE: /run/secrets/members_key
   TOCSIN__HAZELCAST__BUS_PORT: "5702"
   TOCSIN__HAZELCAST__MEMBERS: tocsin-1.bus:5701,tocsin-2.bus:5701,tocsin-3.bus:5701
   # In a container, these values would partly be those of the host, and be reported three times.
@@ -117,6 +120,7 @@ networks:
 volumes: {data-1: {}, data-2: {}, data-3: {}, postgres: {}}
 
 secrets:
+  members_key: {file: secrets/members.pem}
   postgres_password: {file: secrets/postgres_password}
   slack_url: {file: secrets/slack_url}
   pagerduty_key: {file: secrets/pagerduty_key}

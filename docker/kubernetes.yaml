@@ -9,6 +9,7 @@ data:
       link: https://tocsin.example.org      # where people open Tocsin
     store:
       url: postgresql://tocsin@postgres:5432/tocsin
+      # tls: verify-full                    # a new installation must choose; prefer verifies nothing
     receivers:
       slack: {url_file: /run/secrets/tocsin/slack_url}
       pagerduty: {routing_key_file: /run/secrets/tocsin/pagerduty_key}
@@ -49,7 +50,7 @@ spec:
   podSelector: {matchLabels: {app: tocsin}}
   policyTypes: [Ingress]
   ingress:
-  # only members may connect: without hazelcast.key_file, whoever reaches these ports can join
+  # only members may connect, as their key does not stop a flood of connections
   - from: [{podSelector: {matchLabels: {app: tocsin}}}]
     ports: [{port: 5701}, {port: 5702}]
   # the API needs an account, and Prometheus and the Ingress are in other namespaces
@@ -101,6 +102,7 @@ spec:
         - {name: TOCSIN__HAZELCAST__HOST, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
         - {name: TOCSIN__HAZELCAST__BUS_PORT, value: "5702"}
         - {name: TOCSIN__HAZELCAST__MEMBERS, value: "tocsin-0.tocsin-members:5701,tocsin-1.tocsin-members:5701,tocsin-2.tocsin-members:5701"}
+        - {name: TOCSIN__HAZELCAST__KEY_FILE, value: /run/secrets/tocsin/members.pem}
         - {name: TOCSIN__HTTP__HOST, value: 0.0.0.0}
         - {name: TOCSIN__ACCOUNTS__USERS_FILE, value: /run/secrets/tocsin/users}
         - {name: TOCSIN__ACCOUNTS__TOKENS_FILE, value: /run/secrets/tocsin/tokens}

@@ -193,6 +193,8 @@ public final class Appliance implements AutoCloseable {
         waitsFor.accept("the store to open");
         store = SqlStore.open(settings.store(), registry, clock, leaseHolder());
         store.beginStart();
+        UnsafeSettings unsafe = new UnsafeSettings(settings);
+        unsafe.refuseIfNew(store, store.documents(MEMBERS_SEEN).all().keySet());
         waitsFor.accept("the rules to compile");
         loaded(loading);
         rules = reload.share(store, numeric(settings.hazelcast().host()), onCall.get()::knows, clock::nanos);
@@ -205,6 +207,7 @@ public final class Appliance implements AutoCloseable {
                 ports.monitor().commands().caller(),
                 settings.host().cluster(),
                 settings.host().node());
+        unsafe.report(problems);
         SessionKey key = SessionKey.of(settings.http().accounts());
         if (key.problem() != null) {
             LOG.error(LogFamily.FAILURE, "❌ {}", key.problem());
@@ -326,7 +329,7 @@ public final class Appliance implements AutoCloseable {
             return MembersSeen.all();
         }
         if (noted.isEmpty()) {
-            seen.update("(set-up)", any -> "begun");
+            seen.update(MembersSeen.SET_UP, any -> "begun");
         }
         return new MembersSeen(noted, entry -> seen.update(entry, any -> "seen"));
     }

@@ -83,6 +83,10 @@ final class StartupBanner {
                         "Bus",
                         members.address() == null
                                 ? "local to this process"
+                                        + (settings.http().accounts().required()
+                                                        && settings.hazelcast().keyFile() == null
+                                                ? "; with accounts, applications need hazelcast.key_file to join"
+                                                : "")
                                 : "Hazelcast " + settings.hazelcast().clusterName() + " at " + members.address() + ", "
                                         + Text.counted(members.size(), "member")
                                         + (members.keyId() == null ? "" : ", key " + members.keyId()))

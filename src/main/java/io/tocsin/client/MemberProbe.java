@@ -79,7 +79,8 @@ final class MemberProbe {
                     + "; keyFile must name the same key as the hazelcast.key_file of the members");
         }
         if (answering.isEmpty()) {
-            throw new IOException("no member answers (" + String.join("; ", reasons) + ")");
+            throw new IOException("no member answers (" + String.join("; ", reasons) + ")"
+                    + (key == null ? "; a Tocsin with accounts admits only applications with its key" : ""));
         }
         return new Reached(answering, local);
     }

@@ -285,10 +285,11 @@ public final class ConfigLoader {
         ConfigSection rulesSection = root.section("rules");
         TimeZones zones = TimeZonesReader.read(root, rulesSection, defaults);
         RulesSettings rules = rules(rulesSection);
+        ConfigSection storeSection = root.section("store");
         StoreSettings store =
-                StoreReader.read(root.section("store"), data, http.accounts().session());
+                StoreReader.read(storeSection, data, http.accounts().session());
         HazelcastSettings hazelcast =
-                HazelcastReader.read(root.section("hazelcast"), http.accounts().required());
+                HazelcastReader.read(root.section("hazelcast"), http.accounts().required(), store.shared());
         ConfigSection collect = root.section("collect");
         String link = HttpReader.link(root, apiUrl(http));
         ReceiversReader receiversReader =
@@ -336,7 +337,8 @@ public final class ConfigLoader {
                 ReportSettings.read(
                         root.section("report"), readerZone, receiversReader.names(), keepingIncidents(receivers)),
                 "none".equals(link) || Objects.equals(link, apiUrl(http)) ? null : link,
-                extras().with(OnCallReader.TESTED_ROTAS, onCallReader.testedRotas()));
+                extras().with(OnCallReader.TESTED_ROTAS, onCallReader.testedRotas())
+                        .with(StoreReader.UNVERIFIED, StoreReader.unverified(storeSection, store)));
     }
 
     private ExtraSettings extras() {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Reads {@code hazelcast}: how this process joins other members. */
 public final class HazelcastReader {
@@ -17,27 +18,39 @@ public final class HazelcastReader {
 
     private static final String KEY_FILE = "key_file";
 
+    private static final String CLOSED =
+            "with accounts and without a key, the event bus is closed to other processes; to let"
+                    + " applications join, run \"tocsin key create\" and set hazelcast.key_file";
+
     private HazelcastReader() {}
 
     /**
      * Reads the section. Mistakes are reported to it.
      *
      * @param accounts whether the HTTP API requires an account
+     * @param sharedStore whether several members can use the store
      */
-    public static HazelcastSettings read(ConfigSection section, boolean accounts) {
+    public static HazelcastSettings read(ConfigSection section, boolean accounts, boolean sharedStore) {
         String serviceDns = section.section("kubernetes").text("service_dns");
         List<String> members = section.list("members");
         if (serviceDns != null && !members.equals(section.declared("members").list(Key.Attribute.DEFAULT))) {
             section.problem("members", "set either members or kubernetes.service_dns, not both");
         }
-        HazelcastSettings read = section.with("serviceDns", serviceDns)
+        HazelcastSettings written = section.with("serviceDns", serviceDns)
                 .with("members", serviceDns == null ? members : List.of())
                 .build(HazelcastSettings.class);
+        HazelcastSettings read = accounts ? written.withAccounts(sharedStore) : written;
         if (read.busPort() == read.port()) {
             section.problem("bus_port", read.port() + " is hazelcast.port already; write another port, or 0 for any");
         }
-        if (read.enabled() && section.node(KEY_FILE) != null) {
+        if (written.enabled() && section.node(KEY_FILE) != null) {
             checkKey(section, read.keyFile());
+        } else if (written.enabled() && !read.enabled()) {
+            // whoever has set one of these expects an application to join
+            Stream.of("enabled", "host", "bus_port")
+                    .filter(section::has)
+                    .findFirst()
+                    .ifPresent(key -> section.warning(key, "has no effect: " + CLOSED));
         } else {
             read.openPorts(accounts)
                     .ifPresent(open -> section.warning(Loopback.is(read.host()) ? KEY_FILE : "host", open));

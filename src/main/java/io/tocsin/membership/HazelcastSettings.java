@@ -54,24 +54,36 @@ public record HazelcastSettings(
     }
 
     /**
-     * The warning about ports without a key that matter: those beyond loopback, and those that get around accounts.
+     * These settings for a member with accounts. Ports without a key would let everybody get around those, so a lone member closes them.
+     *
+     * @param sharedStore whether the store is on a server. At an address of a network, others may then list this member although it
+     *     lists none of them
+     */
+    HazelcastSettings withAccounts(boolean sharedStore) {
+        boolean alone = !listsOthers() && (!sharedStore || Loopback.is(host));
+        return keyFile == null && alone
+                ? new HazelcastSettings(false, clusterName, host, port, members, serviceDns, busPort)
+                : this;
+    }
+
+    private boolean listsOthers() {
+        return members.size() > 1 || serviceDns != null;
+    }
+
+    /**
+     * What is wrong with ports without a key. Only a lone member without accounts may have them, on loopback. The text is the same on
+     * all members.
      *
      * @param accounts whether the HTTP API requires an account
      */
     public Optional<String> openPorts(boolean accounts) {
-        String remedy = "; run \"tocsin key create\" and set hazelcast.key_file";
-        if (!enabled || keyFile != null) {
+        boolean local = Loopback.is(host);
+        if (!enabled || keyFile != null || local && !accounts && !listsOthers()) {
             return Optional.empty();
         }
-        if (!Loopback.is(host)) {
-            return Optional.of(
-                    host + " can be reached from other hosts, and there is no key: whoever can connect can join,"
-                            + " read alerts and acknowledge them" + (accounts ? " without an account" : "") + remedy);
-        }
-        return accounts
-                ? Optional.of(
-                        "there is no key, so every user of this host can join the event bus and get around the accounts"
-                                + remedy + ", or set hazelcast.enabled: false if nothing joins")
-                : Optional.empty();
+        return Optional.of("the event bus has no key, so "
+                + (local ? "every user of this host" : "whoever reaches its ports")
+                + " can join it, read alerts and acknowledge them" + (accounts ? " without an account" : "")
+                + "; run \"tocsin key create\" and set hazelcast.key_file" + (listsOthers() ? " on all members" : ""));
     }
 }

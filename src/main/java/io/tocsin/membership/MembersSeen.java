@@ -7,6 +7,9 @@ import java.util.function.Consumer;
 
 /** Remembers which configured members have taken part, to tell one that is still being set up from one that is lost. Thread-safe. */
 public final class MembersSeen {
+    /** The first note of a store, which every start of a lone member writes too. */
+    public static final String SET_UP = "(set-up)";
+
     /** Stands for every member, once all have been together. */
     private static final String ALL = "*";
 
@@ -27,6 +30,11 @@ public final class MembersSeen {
     /** For members that have been together. */
     public static MembersSeen all() {
         return new MembersSeen(Set.of(ALL), entry -> {});
+    }
+
+    /** Whether notes show that no member has run with a list of several yet. Members before 0.4.0 have left none, so they do not. */
+    public static boolean wasAlone(Set<String> remembered) {
+        return remembered.equals(Set.of(SET_UP));
     }
 
     /** Notes the nodes that take part now. */

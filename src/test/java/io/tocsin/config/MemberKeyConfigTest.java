@@ -51,13 +51,22 @@ class MemberKeyConfigTest {
     }
 
     @Test
-    void portsWithoutAKeyWarnBeyondLoopbackAndBesideAccounts() throws Exception {
+    void portsWithoutAKeyWarnBeyondLoopbackAndAreClosedBesideAccounts() throws Exception {
         assertThat(warnings("hazelcast: {host: 10.0.0.1}"))
                 .singleElement()
                 .asString()
-                .startsWith("hazelcast.host: 10.0.0.1 can be reached from other hosts, and there is no key")
+                .startsWith("hazelcast.host: the event bus has no key, so whoever reaches its ports can join")
                 .endsWith("run \"tocsin key create\" and set hazelcast.key_file");
-        assertThat(warnings(ACCOUNTS)).singleElement().asString().contains("get around the accounts");
+        assertThat(warnings(ACCOUNTS)).isEmpty();
+        assertThat(start(ACCOUNTS).settings().hazelcast().enabled()).isFalse();
+        assertThat(warnings(ACCOUNTS + "hazelcast: {host: 10.0.0.1}"))
+                .singleElement()
+                .asString()
+                .contains("the event bus is closed");
+        assertThat(warnings(ACCOUNTS + "hazelcast: {members: ['127.0.0.1:5701', '127.0.0.1:5703']}"))
+                .singleElement()
+                .asString()
+                .contains("without an account");
         assertThat(warnings("hazelcast: {port: 5703}")).isEmpty();
         assertThat(warnings(ACCOUNTS + "hazelcast: {enabled: false}")).isEmpty();
         assertThat(warnings(ACCOUNTS + withKey())).isEmpty();
@@ -79,6 +88,8 @@ class MemberKeyConfigTest {
         Files.delete(key);
         assertThatThrownBy(() -> start(withKey())).hasMessageContaining(key + " does not exist");
         assertThatThrownBy(() -> start("hazelcast:\n  key_file:\n")).hasMessageContaining("key_file: has no value");
+        assertThatThrownBy(() -> start(ACCOUNTS + "hazelcast:\n  key_file:\n"))
+                .hasMessageContaining("key_file: has no value");
         assertThatThrownBy(() -> start("rehearse: false", Map.of("TOCSIN__HAZELCAST__KEY_FILE", "")))
                 .hasMessageContaining("key_file: has no value");
     }

@@ -7,9 +7,11 @@ import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.Kinds;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Overrides;
+import io.tocsin.it.TestKey;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.pagerduty.PagerDutySettings;
 import io.tocsin.platform.settings.ConfigReference;
+import io.tocsin.store.StoreReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -41,6 +43,9 @@ class ContainerConfigTest {
         for (Map.Entry<String, String> secret : SECRETS.entrySet()) {
             Files.writeString(secrets.resolve(secret.getKey()), secret.getValue() + "\n");
         }
+        for (String key : List.of("members_key", "members.pem")) {
+            Files.copy(TestKey.FILE, secrets.resolve(key));
+        }
     }
 
     @Test
@@ -51,6 +56,8 @@ class ContainerConfigTest {
             assertThat(loaded.settings().http().host()).isEqualTo("0.0.0.0");
             assertThat(loaded.settings().http().port()).isEqualTo(8626);
             assertThat(loaded.settings().hazelcast().host()).isEqualTo(member.getKey() + ".bus");
+            assertThat(loaded.settings().hazelcast().keyFile()).isNotNull();
+            assertThat(loaded.settings().extras().get(StoreReader.UNVERIFIED)).isEmpty();
             assertThat(loaded.settings().hazelcast().members())
                     .containsExactlyElementsOf(members.keySet().stream()
                             .map(name -> name + ".bus:5701")
@@ -88,6 +95,7 @@ class ContainerConfigTest {
     void podRequiresAccountsSharesItsSessionKeyAndLinksToThePublicAddress() throws IOException, ConfigProblems {
         LoadedConfig loaded = loadAsPod();
         assertThat(loaded.settings().hazelcast().host()).isEqualTo("10.0.0.7");
+        assertThat(loaded.settings().hazelcast().keyFile()).isNotNull();
         assertThat(loaded.settings().hazelcast().members()).hasSize((int)
                 Compose.map(manifest("StatefulSet", "tocsin"), "spec").get("replicas"));
         assertThat(loaded.settings().http().accounts().required()).isTrue();

@@ -119,7 +119,7 @@ class DockerFilesTest {
         compose.section("secrets")
                 .forEach((name, file) -> assertThat(readme)
                         .as("how to make it")
-                        .contains("> "
+                        .containsPattern("(> |key create /)"
                                 + Compose.map(compose.section("secrets"), name).get("file")));
         assertThat(Files.readString(Path.of(".gitignore"))).contains("docker/secrets/");
         compose.services("").forEach((name, service) -> {
@@ -181,10 +181,7 @@ class DockerFilesTest {
         Path compose = InstalledProgram.find("docker-compose");
         Path file = Files.createDirectories(folder.resolve("docker")).resolve("compose.yaml");
         Files.copy(Compose.FILE, file);
-        Path key = Files.copy(Path.of("docker/compose.key.yaml"), file.resolveSibling("compose.override.yaml"));
-        assertThat(configuration(compose, "-f", file.toString())).doesNotContain("KEY_FILE: /run/secrets/members_key");
-        assertThat(configuration(compose, "-f", file.toString(), "-f", key.toString())
-                        .lines())
+        assertThat(configuration(compose, "-f", file.toString()).lines())
                 .filteredOn(
                         line -> line.matches(".*(HAZELCAST__KEY_FILE: /run/secrets/|source: )(members_key|slack_url)"))
                 .as("each member has the variable, and the secret beside its others")

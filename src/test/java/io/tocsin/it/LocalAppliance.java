@@ -115,6 +115,12 @@ public final class LocalAppliance implements AutoCloseable {
         return this;
     }
 
+    /** Takes back a value of {@link #set}. */
+    public LocalAppliance unset(String key) {
+        sets.remove(key);
+        return this;
+    }
+
     /** Starts it and waits until it is ready. */
     public LocalAppliance start() {
         SqliteTemplate.copyTo(data);
@@ -139,6 +145,10 @@ public final class LocalAppliance implements AutoCloseable {
 
     private void begin() throws StartException {
         Path file = home.resolve("tocsin.yaml");
+        if (sets.getOrDefault("store.url", "").startsWith("postgresql:")) {
+            // other members may join it, also if it does not list them
+            sets.putIfAbsent("hazelcast.key_file", TestKey.FILE.toString());
+        }
         LoadedConfig config;
         try {
             config = ConfigLoader.loadForStart(

@@ -78,9 +78,14 @@ public final class ProcessAppliance extends MemberProcess {
 
     /** Adds {@code --set}; replaces an earlier value of the same key. */
     public ProcessAppliance set(String value) {
-        String key = value.substring(0, value.indexOf('=') + 1);
-        sets.removeIf(old -> old.startsWith(key));
+        unset(value.substring(0, value.indexOf('=')));
         sets.add(value);
+        return this;
+    }
+
+    /** Takes back a value of {@link #set}. */
+    public ProcessAppliance unset(String key) {
+        sets.removeIf(old -> old.startsWith(key + "="));
         return this;
     }
 
@@ -91,10 +96,13 @@ public final class ProcessAppliance extends MemberProcess {
         return set("hazelcast.members=" + address());
     }
 
-    /** Starts as a member of this cluster, on a shared store. */
+    /** Starts as a member of this cluster, on a shared store. It gets the {@link TestKey} unless it has a key. */
     public ProcessAppliance joining(String store, List<Integer> busPorts) {
         clustered();
         set("store.url=" + store);
+        if (sets.stream().noneMatch(one -> one.startsWith("hazelcast.key_file="))) {
+            set("hazelcast.key_file=" + TestKey.FILE);
+        }
         return set("hazelcast.members="
                 + busPorts.stream().map(one -> "127.0.0.1:" + one).collect(Collectors.joining(",")));
     }

@@ -88,7 +88,7 @@ final class BenchClusterCommand implements Callable<Integer> {
     @Option(
             names = "--key-file",
             paramLabel = "FILE",
-            description = "Key that the members use, from key create. Default: none.")
+            description = "Key that the members use, from key create. Default: a new one.")
     private Path keyFile;
 
     @Mixin

@@ -16,10 +16,13 @@ import io.tocsin.bench.process.PagerDutyStub;
 import io.tocsin.bench.process.Waits;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.output.Terminal;
+import io.tocsin.client.MemberKey;
+import io.tocsin.platform.files.PrivateFiles;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -134,9 +137,11 @@ public final class MembersBench {
         version = database.version();
         Map<String, String> environment = database.environment();
         Path key = plan.settings().hazelcast().keyFile();
-        if (key != null) {
-            environment.put("TOCSIN__HAZELCAST__KEY_FILE", key.toString());
+        if (key == null) {
+            key = Files.createDirectories(folder).resolve("members.pem").toAbsolutePath();
+            PrivateFiles.write(key, MemberKey.generate().fileText());
         }
+        environment.put("TOCSIN__HAZELCAST__KEY_FILE", key.toString());
         ThreeMembers threeMembers = cleanup.closeAtEnd(new ThreeMembers(
                 context, new MemberSetup(folder, receivers, environment, List.of(MemberSetup.LARGE_SITE))));
         threeMembers.start();

@@ -42,6 +42,11 @@ public record MemberProblems(ProblemReports reports, String cluster, String memb
         reports.reportChange(subject, new Command.MemberProblem(cluster, member + "/" + subject, problem));
     }
 
+    /** The same for a problem that all members have, which raises one alert. */
+    public void reportForAll(String subject, String problem) {
+        reports.reportChange(subject, new Command.MemberProblem(cluster, subject, problem));
+    }
+
     /** Reports what this member cannot reach although another member does, if it is one of several. */
     public void reportNetwork(WorkSharing sharing) {
         if (sharing.isOneOfSeveral()) {

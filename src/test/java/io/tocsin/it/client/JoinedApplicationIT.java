@@ -11,6 +11,7 @@ import io.tocsin.it.ProcessAppliance;
 import io.tocsin.it.SampleMessages;
 import io.tocsin.it.StoreComparison;
 import io.tocsin.it.TestDuration;
+import io.tocsin.it.TestKey;
 import io.tocsin.store.PostgresServer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -101,7 +102,7 @@ class JoinedApplicationIT {
         ProcessAppliance survivor = members.get(1);
 
         try (MemberGroup<ProcessAppliance> group = new MemberGroup<>(members);
-                ShopProcess shop = ShopProcess.built(folder, jar, addresses)) {
+                ShopProcess shop = ShopProcess.built(folder, jar, addresses, TestKey.FILE.toString())) {
             group.start();
             reportInAllClusters(survivor, "early", "unhealthy");
             reportInAllClusters(survivor, "lasting", "unhealthy");

@@ -10,6 +10,9 @@ import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
 import io.tocsin.Slow;
 import io.tocsin.api.access.AccountChanges;
+import io.tocsin.client.MemberKey;
+import io.tocsin.client.MemberTls;
+import io.tocsin.client.PatchedHazelcast;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakePushService;
@@ -18,6 +21,7 @@ import io.tocsin.it.EditedRules;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.it.RuleBlocker;
 import io.tocsin.it.SampleMessages;
+import io.tocsin.it.TestKey;
 import io.tocsin.it.fleet.Fleet;
 import io.tocsin.membership.MemberPorts;
 import io.tocsin.platform.clock.RunningClock;
@@ -32,6 +36,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.spi.cluster.hazelcast.ConfigUtil;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -50,6 +55,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -90,6 +96,9 @@ class MembersInOneProcessTest {
         if (foreign != null) {
             foreign.close().await();
         }
+        if (foreignHazelcast != null) {
+            foreignHazelcast.shutdown();
+        }
         members.forEach(Appliance::close);
         if (time != null) {
             time.close();
@@ -116,6 +125,7 @@ class MembersInOneProcessTest {
                 "false",
                 "rules.stuck_after",
                 stuckAfter));
+        sets.put("hazelcast.key_file", TestKey.FILE.toString());
         sets.putAll(moreKeys);
         sets.put(
                 "store.url",
@@ -560,20 +570,25 @@ class MembersInOneProcessTest {
         assertThat(first.metric("tocsin_shelf_dropped_total")).isPositive();
     }
 
-    private void join() {
+    private void join() throws IOException {
         Config hazelcast = ConfigUtil.loadConfig().setClusterName("company-" + ports.get(0));
         var network = hazelcast.getNetworkConfig().setPort(FreePorts.free());
         network.getInterfaces().setEnabled(true).addInterface("127.0.0.1");
         network.getJoin().getMulticastConfig().setEnabled(false);
         network.getJoin().getTcpIpConfig().setEnabled(true).addMember(address(0));
         hazelcast.setProperty("hazelcast.logging.type", "slf4j").setProperty("hazelcast.phone.home.enabled", "false");
-        HazelcastClusterManager manager = new HazelcastClusterManager(hazelcast);
+        hazelcast
+                .getMemberAttributeConfig()
+                .setAttribute("__vertx.nodeId", UUID.randomUUID().toString());
+        MemberKey key = MemberKey.read(TestKey.FILE);
+        foreignHazelcast = PatchedHazelcast.start(hazelcast, key, refused -> {});
+        EventBusOptions bus = new EventBusOptions().setHost("127.0.0.1");
+        MemberTls.secure(bus, key);
         foreign = Vertx.builder()
-                .with(new VertxOptions().setEventBusOptions(new EventBusOptions().setHost("127.0.0.1")))
-                .withClusterManager(manager)
+                .with(new VertxOptions().setEventBusOptions(bus))
+                .withClusterManager(new HazelcastClusterManager(foreignHazelcast))
                 .buildClustered()
                 .await();
-        foreignHazelcast = manager.getHazelcastInstance();
     }
 
     private String foreignAddress() {

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Three members as processes, on one store. They have the key in the file that {@code -Dtocsin.key} names, or none. */
+/** Three members as processes, on one store. */
 final class ThreeMemberProcesses extends MemberGroup<ProcessAppliance> {
     ThreeMemberProcesses(Path folder, Path rules, String store, String slack, String pagerDuty) {
         super(Stream.of("m0", "m1", "m2")
@@ -22,10 +22,6 @@ final class ThreeMemberProcesses extends MemberGroup<ProcessAppliance> {
                 .toList());
         List<Integer> ports = members().stream().map(ProcessAppliance::busPort).toList();
         members().forEach(one -> one.joining(store, ports).set("hazelcast.cluster_name=trio-" + ports.get(0)));
-        String key = System.getProperty("tocsin.key");
-        if (key != null) {
-            members().forEach(one -> one.set("hazelcast.key_file=" + key));
-        }
     }
 
     /** Sends no requests to this member from now on; null for no exception. */

@@ -17,6 +17,7 @@ import io.tocsin.fake.FakeSlack;
 import io.tocsin.fake.Fault;
 import io.tocsin.fake.SignedRequest;
 import io.tocsin.it.HttpCaller;
+import io.tocsin.it.TestKey;
 import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.store.PostgresServer;
 import io.tocsin.store.PostgresSettings;
@@ -351,6 +352,8 @@ class StormResponseTest {
                 "postgresql://" + PostgresServer.USER + ":any@127.0.0.1:" + database.port() + "/" + database.database(),
                 "hazelcast.enabled",
                 "true",
+                "hazelcast.key_file",
+                TestKey.FILE.toString(),
                 "hazelcast.cluster_name",
                 "storm-" + ports.get(0),
                 "hazelcast.members",

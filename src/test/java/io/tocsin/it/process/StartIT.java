@@ -105,7 +105,7 @@ class StartIT {
         Awaitility.await().untilAsserted(() -> {
             try (var second = new LocalAppliance(folder.resolve("second"), editedRules.folder())) {
                 assertStartFails(
-                        second.clustered(tocsin.busPort()),
+                        second.clustered().set("hazelcast.members=127.0.0.1:" + tocsin.busPort()),
                         "store.url: 127.0.0.1:" + tocsin.busPort() + " is in the cluster tocsin",
                         "postgresql://");
             }

@@ -72,6 +72,10 @@ class RollingUpgradeIT {
         failOnBoth("after");
         nodes.recover(east.http(), paged);
         nodes.assertOneClosedIncidentEach(paged);
+        await().untilAsserted(() -> assertThat(east.http().alerts("&alert_type=member_problem&state=firing"))
+                .as("a cluster that has no key goes on, and warns once")
+                .filteredOn(alert -> alert.getString("message").contains("the event bus has no key"))
+                .hasSize(1));
     }
 
     private void startPreviousRelease() throws IOException {
@@ -82,6 +86,7 @@ class RollingUpgradeIT {
         members = new MemberGroup<>(List.of(east, west));
         members.members()
                 .forEach(one -> one.joining(postgres.url(), List.of(east.busPort(), west.busPort()))
+                        .unset("hazelcast.key_file")
                         .set("hazelcast.cluster_name=rolling-" + east.busPort()));
         members.start();
     }

@@ -12,6 +12,7 @@ import io.tocsin.cli.output.Terminal;
 import io.tocsin.cli.sources.add.ConfigEdit;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Settings;
+import io.tocsin.membership.HazelcastSettings;
 import io.tocsin.model.Loopback;
 import io.tocsin.platform.files.FileErrors;
 import java.io.IOException;
@@ -234,6 +235,11 @@ public final class Exposure {
                 "  Messages        " + linkText(),
                 "  Administrator   " + admin() + (needsPassword() ? ", a new user" : ", whose password stays"),
                 "  Your commands   need no options, as they get " + admin() + "'s token in " + localFile));
+        HazelcastSettings bus = edit.loaded().settings().hazelcast();
+        if (bus.enabled() && bus.keyFile() == null) {
+            lines.add("  Event bus       applications need a key to join it, see " + here.command()
+                    + " help operations/member-key");
+        }
         if (edit.isChanged()) {
             lines.addAll(List.of("", edit.file() + " gets these keys:", ""));
             edit.insertedLines().stream().filter(line -> !line.isEmpty()).forEach(line -> lines.add("  " + line));
