@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 /**
  * The labels of an alert as another system sent them, which matchers name as {@code sent.severity}. Tocsin gives every alert a
  * severity and a cluster and most alerts a node, so the plain names cannot tell whether the sender had such a label. For Tocsin's
- * own alerts both spellings are the same. Internal: not for rules or other applications, as any version may change it.
+ * own alerts both spellings are the same, except that routing tables also try other words for their severity. Internal: not for rules or other applications, as any version may change it.
  */
 public final class SentLabels {
     /** Precedes the name of a label. */

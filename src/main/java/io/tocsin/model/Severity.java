@@ -1,9 +1,9 @@
 package io.tocsin.model;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 
 /** The severity of a finding or an alert, in rising order. */
 public enum Severity implements Wire {
@@ -15,10 +15,15 @@ public enum Severity implements Wire {
     CRITICAL("critical crit page pager error err fatal emergency emerg disaster high urgent major"
             + " p0 p1 s1 sev0 sev1 severity1");
 
-    private final Set<String> words;
+    private final List<String> words;
 
     Severity(String words) {
-        this.words = Set.of(words.split(" "));
+        this.words = List.of(words.split(" "));
+    }
+
+    /** The words that mean it, in lower case. Its own comes first, and numbered ones are in the order of their numbers. */
+    public List<String> words() {
+        return words;
     }
 
     /**

@@ -48,7 +48,7 @@ public final class OutageRouting {
         Set<RouteRow> ofServers = Collections.newSetFromMap(new IdentityHashMap<>());
         Set<List<RowTarget>> sets = new LinkedHashSet<>();
         for (Map<String, String> loss : losses) {
-            List<RouteRow> rows = table.applyingTo(loss, severity, inHours);
+            List<RouteRow> rows = table.applyingToOwn(loss, severity, inHours);
             if (rows.isEmpty()) {
                 return null;
             }
@@ -59,8 +59,8 @@ public final class OutageRouting {
         losses.addAll(losses(outage, Outage.returnedOf(outage), labelsOfNode));
         List<RouteRow> own = table.applyingTo(outage, inHours);
         List<RouteRow> kept = own.stream()
-                .filter(row -> ofServers.contains(row)
-                        || losses.stream().noneMatch(loss -> RouteTable.fits(row, loss, severity)))
+                .filter(row ->
+                        ofServers.contains(row) || losses.stream().noneMatch(loss -> table.fits(row, loss, severity)))
                 .toList();
         if (kept.isEmpty()) {
             // by these sets, it keeps the shipped routes and escalation wherever one of its servers does

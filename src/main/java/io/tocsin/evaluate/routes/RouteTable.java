@@ -4,6 +4,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.Change;
 import io.tocsin.model.Head;
 import io.tocsin.model.PageAlert;
+import io.tocsin.model.Rules;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Severity;
 import io.tocsin.silence.MatcherIndex;
@@ -12,7 +13,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -40,6 +41,8 @@ public final class RouteTable {
     /** The matchers of the rows that notify no one and end the search. */
     private final List<MatcherSet> muting;
 
+    private final SeveritySynonyms synonyms;
+
     private record Numbered(int number, RouteRow row) {
         static final Comparator<Numbered> ORDER = (one, other) -> one.number - other.number;
     }
@@ -51,6 +54,7 @@ public final class RouteTable {
         rows.forEach(row -> numbered.add(new Numbered(numbered.size(), row)));
         numbered.forEach(one -> numbers.put(one.row, one.number));
         this.index = new MatcherIndex<>(numbered, one -> one.row.condition().matchers());
+        this.synonyms = new SeveritySynonyms(rows);
         this.muting = rows.stream()
                 .filter(row ->
                         !row.continues() && row.target().receivers().stream().allMatch(RowRouting.LOG::equals))
@@ -105,13 +109,31 @@ public final class RouteTable {
     }
 
     private List<RouteRow> ofEachLabelSet(Alert alert, Function<UnaryOperator<String>, List<RouteRow>> search) {
-        List<Alert> sets = alert.perLabelSet();
-        if (sets.size() == 1) {
-            return search.apply(RowCondition.labels(sets.get(0)));
+        return union(alert.perLabelSet().stream()
+                .map(RowCondition::labels)
+                .map(labels -> Rules.wasSent(alert) ? search.apply(labels) : withSynonyms(labels, search))
+                .toList());
+    }
+
+    /** What an alert of Tocsin's own finds. A synonym of its severity only adds rows that notify, so it never takes a page away. */
+    private List<RouteRow> withSynonyms(
+            UnaryOperator<String> labels, Function<UnaryOperator<String>, List<RouteRow>> search) {
+        List<List<RouteRow>> found = new ArrayList<>(List.of(search.apply(labels)));
+        for (UnaryOperator<String> other : synonyms.of(labels)) {
+            found.add(search.apply(other).stream()
+                    .filter(row -> row.target().notifies())
+                    .toList());
         }
-        Set<RouteRow> found = Collections.newSetFromMap(new IdentityHashMap<>());
-        sets.forEach(one -> found.addAll(search.apply(RowCondition.labels(one))));
-        return rows.stream().filter(found::contains).toList();
+        return union(found);
+    }
+
+    private List<RouteRow> union(List<List<RouteRow>> found) {
+        if (found.size() == 1) {
+            return found.get(0);
+        }
+        Set<RouteRow> all = new TreeSet<>(Comparator.comparing(numbers::get));
+        found.forEach(all::addAll);
+        return List.copyOf(all);
     }
 
     /** All rows whose matchers and severities fit an alert, whatever their hours and the rows above them. */
@@ -131,17 +153,19 @@ public final class RouteTable {
      * @param labels as another system sends them; {@code alertname}, {@code cluster} and {@code node} are also its type, cluster and node
      */
     public List<RouteRow> applyingTo(Map<String, String> labels, Severity severity, Instant at, RowSettings settings) {
-        return applyingTo(labels, severity, hours -> hours.include(at, settings));
+        return applyingTo(asRowsSee(labels, severity), severity, hours -> hours.include(at, settings), row -> true);
     }
 
-    /** The same with another way to tell whether hours include the present. */
-    List<RouteRow> applyingTo(Map<String, String> labels, Severity severity, Predicate<RowHours> inHours) {
-        return applyingTo(asRowsSee(labels, severity), severity, inHours, row -> true);
+    /** The rows that apply to an alert of Tocsin's own that is given by its labels. */
+    public List<RouteRow> applyingToOwn(Map<String, String> labels, Severity severity, Predicate<RowHours> inHours) {
+        return withSynonyms(asRowsSee(labels, severity), seen -> applyingTo(seen, severity, inHours, row -> true));
     }
 
-    /** Whether the matchers and severities of a row fit an alert that is given by its labels. */
-    static boolean fits(RouteRow row, Map<String, String> labels, Severity severity) {
-        return matches(row, asRowsSee(labels, severity), severity);
+    /** Whether the matchers and severities of a row fit such an alert. */
+    boolean fits(RouteRow row, Map<String, String> labels, Severity severity) {
+        return !withSynonyms(
+                        asRowsSee(labels, severity), seen -> matches(row, seen, severity) ? List.of(row) : List.of())
+                .isEmpty();
     }
 
     private static UnaryOperator<String> asRowsSee(Map<String, String> labels, Severity severity) {

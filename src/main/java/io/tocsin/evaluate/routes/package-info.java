@@ -6,6 +6,7 @@
  *
  * <ul>
  *   <li>{@link RouteTable} finds the rows that fit, and {@link RowRouting} says what they decide.
+ *   <li>{@link SeveritySynonyms} takes Tocsin's own alerts to the rows that ask for a word such as {@code page}.
  *   <li>{@link OutageRouting} keeps an outage from the rows and the default routing that none of its servers has.
  *   <li>{@link RowSettings} has the zone, the holidays and the meaning of {@code nobody}, which the configuration sets.
  *   <li>{@link RowHours} reads the column {@code hours}, and {@link RowSchedules} has the escalation steps of each row.

@@ -258,6 +258,59 @@ class ImportCommandTest {
         assertThat(result.out()).contains("✅ same receivers", "a critical one goes to nobody; add a row");
     }
 
+    /** The root notifies ops. The last two columns are who gets an alert of Tocsin, and one of Prometheus with the same labels. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '§', quoteCharacter = '`', textBlock = """
+            {match: {severity: page}, receiver: db-pager}                                       § severity=critical § db-pager ops § ops
+            {match: {severity: page}, receiver: db-pager}                                       § severity=warning  § ops § ops
+            {match_re: {severity: 'P[01]'}, receiver: db-pager}                                 § severity=critical § db-pager ops § ops
+            {matchers: [severity!=page], receiver: none}                                        § severity=critical § ops §
+            {matchers: [severity!~"page|ticket"], receiver: db}                                 § severity=critical § db ops § db
+            {match: {severity: error}, receiver: none}                                          § severity=critical § ops § ops
+            {match: {severity: critical}, receiver: db}, {match: {severity: page}, receiver: db-pager} § severity=critical § db db-pager § db
+            {match: {severity: page}, receiver: db-pager, continue: true}, {match: {team: db}, receiver: db} § severity=critical team=db § db db-pager § db
+            {match: {team: db}, receiver: db, routes: [{match: {severity: page}, receiver: db-pager}]} § severity=critical team=db § db db-pager § db
+            {match: {team: db, severity: page}, receiver: db-pager}, {match: {severity: critical}, receiver: db} § severity=critical § db § db
+            {match: {env: test}, receiver: none}, {match: {severity: page}, receiver: db-pager} § severity=critical env=test § §
+            {match: {severity: p2}, receiver: db-pager}, {match: {severity: p3}, receiver: db}  § severity=warning  § db ops § ops
+            {match: {severity: p2}, receiver: db-pager}, {match: {severity: warning}, receiver: db} § severity=warning § db § db
+            {match_re: {severity: p1|p2}, receiver: db-pager}                                   § severity=warning  § ops § ops
+            {match: {severity: notice}, receiver: db}                                           § severity=info     § db ops § ops
+            """)
+    void ownAlertsReachTheRoutesForOtherWordsOfTheirSeverity(String routes, String labels, String own, String sent)
+            throws IOException {
+        assertThat(importText("route: {receiver: ops, group_wait: 0s, routes: [" + routes + "]}¶" + RECEIVERS)
+                        .out())
+                .contains("✅ same receivers");
+        assertThat(routed(labels + " node=db1")).as("Tocsin's").isEqualTo(own);
+        assertThat(routed(labels + " instance=db1:9100")).as("Prometheus'").isEqualTo(sent);
+    }
+
+    /** Whom {@code route test} names with the imported table alone; null for nobody. */
+    private String routed(String labels) throws IOException {
+        Path rules = Files.createDirectories(folder.resolve("table"));
+        Files.writeString(rules.resolve("routes.csv"), written(TABLE));
+        Files.writeString(rules.resolve("log.drl"), Files.readString(Path.of("rules/routing/log.drl")));
+        Files.writeString(rules.resolve("external.drl"), Files.readString(Path.of("rules/threshold/external.drl")));
+        String options = "route test --quiet --rules " + rules + " --config " + target().resolve("config/tocsin.yaml");
+        var result = cli.run((options + " " + labels).split(" "));
+        assertThat(result.code()).as(result.err()).isZero();
+        return result.out()
+                .lines()
+                .filter(name -> !name.equals("log"))
+                .sorted()
+                .reduce((a, b) -> a + " " + b)
+                .orElse(null);
+    }
+
+    @Test
+    void saysThatOwnCriticalAlertsReachTheRouteForPages() throws IOException {
+        assertThat(importText("route: {receiver: none, routes: [{match: {severity: page}, receiver: db-pager}]}¶"
+                                + RECEIVERS)
+                        .out())
+                .contains("a critical one goes to db-pager.");
+    }
+
     @ParameterizedTest
     @CsvSource({"ops, 10m, true", "ops, 11m, false", "chat, 1m, false"})
     void webhookThatIsRepeatedOftenIsADeadMansSwitch(String receiver, String interval, boolean marked)

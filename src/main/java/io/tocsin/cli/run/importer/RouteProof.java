@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,7 +129,12 @@ final class RouteProof {
     String ownAlerts() {
         Map<String, String> labels = Map.of(
                 "alertname", "node_failure", "severity", "critical", "cluster", Head.DEFAULT_CLUSTER, "node", "n1");
-        Set<String> names = table.receivers(labels, ExternalAlerts.severity(labels), BEGIN, ZoneOffset.UTC);
+        Set<String> names = new LinkedHashSet<>();
+        table.applyingToOwn(
+                        labels,
+                        ExternalAlerts.severity(labels),
+                        hours -> hours.include(BEGIN, RowSettings.in(ZoneOffset.UTC)))
+                .forEach(row -> names.addAll(row.target().receivers()));
         return "Tocsin's own alerts follow the table too: a critical one goes to " + names(names)
                 + (names.isEmpty() ? "; add a row for them at its top." : ".");
     }
