@@ -15,3 +15,13 @@ cases:
     - {type: metric, node: n1, labels: {job: etcd, instance: "n1:9001"}, name: etcd_server_has_leader, value: 1}
     - {type: health_check, node: n1, labels: {job: etcd, instance: "n1:9001"}, check_name: etcd, result: pass}
   - {at: 2m40s, expect: {alerts: [{alert_type: etcd_down, state: resolved}]}}
+- name: the page about a site names an etcd that has just begun to hang
+  timeline:
+  - at: 0s
+    send:
+    - {type: metric, node: n1, labels: {job: etcd}, name: etcd_server_has_leader, value: 1}
+    - {type: metric, node: shop, name: certificate_days_left, value: 60, labels: {depends_on: n1}}
+  - {at: 15s, send: {type: health_check, node: n1, labels: {job: etcd}, check_name: etcd, result: timeout, details: {node_connection: accepted}}}
+  - at: 25s
+    send: {type: component_health, node: shop, component: site, status: unhealthy, details: {check: site}}
+    expect: {alerts: [{alert_type: component_unhealthy, likely_cause: etcd is down on n1}]}

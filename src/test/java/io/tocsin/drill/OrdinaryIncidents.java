@@ -7,12 +7,15 @@ import static io.tocsin.drill.SiteState.CONNECTIONS_TAKEN;
 import static io.tocsin.drill.SiteState.CRAWLER_GETS_404;
 import static io.tocsin.drill.SiteState.CRAWLER_READS;
 import static io.tocsin.drill.SiteState.HAPROXY_DOWN;
+import static io.tocsin.drill.SiteState.HAPROXY_FROZEN;
 import static io.tocsin.drill.SiteState.HEALTHY;
 import static io.tocsin.drill.SiteState.INSERTS_FAIL;
 import static io.tocsin.drill.SiteState.NGINX_DOWN;
 import static io.tocsin.drill.SiteState.ONE_WORKER_DOWN;
 import static io.tocsin.drill.SiteState.PRIMARY_DOWN;
+import static io.tocsin.drill.SiteState.PRIMARY_FROZEN;
 import static io.tocsin.drill.SiteState.REDIS_DOWN;
+import static io.tocsin.drill.SiteState.REDIS_FROZEN;
 import static io.tocsin.drill.SiteState.REDIS_FULL;
 import static io.tocsin.drill.SiteState.SEARCH_FAILS;
 import static io.tocsin.drill.SiteState.STANDBY_AND_NGINX_DOWN;
@@ -113,7 +116,7 @@ final class OrdinaryIncidents {
                         .written(killed)
                         .then("35m", HEALTHY, "systemd starts it again.")
                         .written(killed)
-                        .ringsWithin("14m"),
+                        .ringsWithin("10m15s"),
                 named("machine-dies")
                         .then("8m", PRIMARY_DOWN, "db1 loses its power.")
                         .written(site -> site.dead = "db1")
@@ -149,6 +152,23 @@ final class OrdinaryIncidents {
                         .then("3m", REDIS_DOWN, "Redis stops.")
                         .then("25s", APPLICATION_DOWN, "It is started, and the application is restarted.")
                         .repaired("That is up."),
+                named("redis-freezes")
+                        .then("8m", REDIS_FROZEN, "Redis freezes.")
+                        .repaired("It goes on."),
+                named("postgresql-freezes")
+                        .then("8m", PRIMARY_FROZEN, "PostgreSQL freezes on db1.")
+                        .repaired("It goes on."),
+                named("haproxy-freezes")
+                        .then("8m", HAPROXY_FROZEN, "HAProxy freezes.")
+                        .repaired("It goes on."),
+                named("slow-exporter")
+                        .then(
+                                "12m",
+                                HEALTHY,
+                                "The exporter of Redis takes longer than its timeout. Redis and the site work.")
+                        .written(site -> site.hanging = "cache:9121")
+                        .repaired("It is restarted.")
+                        .rings(0),
                 named("short-outage")
                         .then("210s", APPLICATION_DOWN, "The application crashes.")
                         .repaired("It is started."),

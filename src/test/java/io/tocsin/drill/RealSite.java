@@ -100,6 +100,9 @@ final class RealSite implements AutoCloseable {
             case STANDBY_DOWN -> stop("standby");
             case STANDBY_AND_NGINX_DOWN -> stop("standby", "nginx");
             case PRIMARY_DOWN -> stop("primary");
+            case REDIS_FROZEN -> freeze("redis");
+            case PRIMARY_FROZEN -> freeze("primary");
+            case HAPROXY_FROZEN -> freeze("haproxy");
         };
     }
 
@@ -116,6 +119,16 @@ final class RealSite implements AutoCloseable {
     private Repair stop(String... names) {
         Stream.of(names).map(programs::get).forEach(Lab::kill);
         return () -> start(names);
+    }
+
+    private Repair freeze(String name) {
+        Process program = programs.get(name);
+        String pids = Stream.concat(Stream.of(program.toHandle()), program.descendants())
+                .map(one -> String.valueOf(one.pid()))
+                .collect(Collectors.joining(" "));
+        // a child may have ended meanwhile
+        return change(
+                signal -> lab.run("kill -" + signal + " " + pids + " || kill -0 " + program.pid()), "STOP", "CONT");
     }
 
     private void start(String... names) throws IOException {

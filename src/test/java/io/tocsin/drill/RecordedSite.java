@@ -31,7 +31,7 @@ final class RecordedSite {
     private static final String AGE = "max_tx_duration";
 
     /** @param growth of each counter and each age, in a second */
-    private record Saved(Map<String, Double> gauges, Map<String, Double> growth, JsonArray probe) {}
+    private record Saved(Map<String, Double> gauges, Map<String, Double> growth, JsonArray probe, String hanging) {}
 
     private final SavedPages pages = SavedPages.read(FOLDER.resolve("states.pages"));
     private final Map<SiteState, Saved> saved = new EnumMap<>(SiteState.class);
@@ -54,7 +54,8 @@ final class RecordedSite {
         Saved read = new Saved(
                 new LinkedHashMap<>(),
                 new LinkedHashMap<>(),
-                new JsonArray(second.header().get("probe")));
+                new JsonArray(second.header().get("probe")),
+                second.header().get("hangs"));
         second.samples().forEach((series, value) -> {
             double growth = Math.max(0, value - first.getOrDefault(series, value))
                     / Double.parseDouble(second.header().get("seconds"));
@@ -106,6 +107,11 @@ final class RecordedSite {
                 .keySet()
                 .forEach(series -> samples.put(series, Math.rint(counters.getOrDefault(series, 0.0))));
         return samples;
+    }
+
+    /** The exporter that accepts connections and does not respond; null for none. */
+    String hanging(SiteState state) {
+        return saved.get(state).hanging;
     }
 
     /** What the probe finds with the check of some number. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.Proxy;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,9 @@ import java.util.regex.Pattern;
 
 /** Saves the pages of one exporter, or of those of several members, during a drill, in the format of {@link SavedPages}. */
 final class Recorder {
+    /** The default of a scrape job. */
+    static final Duration SCRAPE_TIMEOUT = Duration.ofSeconds(10);
+
     /** By what stands before each sample of that page, which is nothing for a single exporter. */
     private final Map<String, URI> urls = new TreeMap<>();
 
@@ -106,6 +110,9 @@ final class Recorder {
                 .ignoreExceptions()
                 .until(this::fetch, isReady);
         begin(name);
+        page.lines()
+                .filter(line -> line.startsWith("# ") && line.endsWith(" hangs"))
+                .forEach(line -> header("hangs", line.split(" ")[1]));
         Map<String, String> now = new LinkedHashMap<>();
         for (String line : page.lines().toList()) {
             if (!kept.test(line.replace("# TYPE ", ""))) {
@@ -135,26 +142,28 @@ final class Recorder {
         return page.lines().anyMatch(Pattern.compile(sign).asMatchPredicate());
     }
 
-    /** A member that refuses connections adds only the comment {@code # db2:2379 refuses}, for use as a sign. */
+    /** A member that refuses connections adds only the comment {@code # db2:2379 refuses}, for use as a sign. One that hangs adds {@code hangs}. */
     private String fetch() throws IOException {
         if (urls.containsKey("")) {
-            return fetch(urls.get(""));
+            return fetch(urls.get(""), Duration.ofSeconds(30));
         }
         StringBuilder all = new StringBuilder();
         for (Map.Entry<String, URI> member : urls.entrySet()) {
             try {
-                all.append(fetch(member.getValue()).replaceAll("(?m)^(?=\\w)", member.getKey()));
+                all.append(fetch(member.getValue(), SCRAPE_TIMEOUT).replaceAll("(?m)^(?=\\w)", member.getKey()));
             } catch (ConnectException refused) {
                 all.append("# ").append(member.getKey()).append("refuses\n");
+            } catch (SocketTimeoutException late) {
+                all.append("# ").append(member.getKey()).append("hangs\n");
             }
         }
         return all.toString();
     }
 
-    private static String fetch(URI url) throws IOException {
+    private static String fetch(URI url, Duration timeout) throws IOException {
         URLConnection connection = url.toURL().openConnection(Proxy.NO_PROXY);
         connection.setRequestProperty("Accept", "text/plain");
-        connection.setReadTimeout(30_000);
+        connection.setReadTimeout((int) timeout.toMillis());
         try (InputStream page = connection.getInputStream()) {
             return new String(page.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -15,6 +15,9 @@ final class SiteMoment {
     /** The machine that responds to nothing; null for none. */
     String dead;
 
+    /** The instance of the exporter whose scrape times out; null for none. */
+    String hanging;
+
     boolean backupHasFailed;
     int certificateDays = 60;
 

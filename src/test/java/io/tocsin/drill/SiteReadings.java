@@ -4,6 +4,7 @@ import io.tocsin.collect.probe.ProbeSettings;
 import io.tocsin.collect.probe.RecordedProbe;
 import io.tocsin.config.Settings;
 import io.tocsin.connect.CertificateValidity;
+import io.tocsin.model.CheckResult;
 import io.tocsin.model.Connection;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
@@ -11,6 +12,7 @@ import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
+import io.tocsin.model.Text;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,7 +79,9 @@ final class SiteReadings {
                 // the scrapes of one instant end in any order
                 scraped.sort(Comparator.comparing(one -> one instanceof Reading reading ? reading.key() : ""));
                 scraped.add(checkIn(moment, now));
-                readings.put(now, scraped);
+                scraped.forEach(one -> readings.computeIfAbsent(
+                                one.receivedAt().isAfter(now) ? one.receivedAt() : now, at -> new ArrayList<>())
+                        .add(one));
             }
         }
         probe(incident, moments)
@@ -98,6 +102,7 @@ final class SiteReadings {
                 double progress = (double) phase.from().until(now, ChronoUnit.SECONDS)
                         / phase.from().until(phase.until(), ChronoUnit.SECONDS);
                 moments.put(now, new SiteMoment(site.samples(phase.state(), counters), progress));
+                moments.get(now).hanging = site.hanging(phase.state());
                 if (phase.written() != null) {
                     phase.written().accept(moments.get(now));
                 }
@@ -113,10 +118,12 @@ final class SiteReadings {
                 page.put(series.substring(instance.length()), value);
             }
         });
-        return page.isEmpty() || instance.startsWith(moment.dead + ":") ? null : page;
+        return page.isEmpty() || instance.startsWith(moment.dead + ":") || instance.equals(moment.hanging + " ")
+                ? null
+                : page;
     }
 
-    /** A replayed exporter has a random port, and can only refuse a connection, which a dead machine does not. */
+    /** A replayed exporter has a random port, and can only refuse a connection, which a dead machine or a frozen program does not. */
     private static HealthCheck failedScrape(HealthCheck check, SiteMoment moment) {
         Map<String, Object> details = new LinkedHashMap<>(check.details());
         String error =
@@ -126,6 +133,18 @@ final class SiteReadings {
         if (check.node().equals(moment.dead)) {
             details.put(HealthCheck.CONNECTION, Connection.NONE.wire());
             error = error.replaceAll(": .*", ": no route to host");
+        }
+        if (check.labels().get("instance").equals(moment.hanging)) {
+            Instant end = check.receivedAt().plus(Recorder.SCRAPE_TIMEOUT);
+            details.replace(HealthCheck.CONNECTION, Connection.REFUSED.wire(), Connection.ACCEPTED.wire());
+            return new HealthCheck(
+                    check.head().withTimes(end, end),
+                    check.checkName(),
+                    CheckResult.TIMEOUT,
+                    (double) Recorder.SCRAPE_TIMEOUT.toMillis(),
+                    details,
+                    error.replaceAll(
+                            ": .*", ": no complete response within " + Text.duration(Recorder.SCRAPE_TIMEOUT)));
         }
         return new HealthCheck(check.head(), check.checkName(), check.result(), 0.0, details, error);
     }

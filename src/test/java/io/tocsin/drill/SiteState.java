@@ -30,5 +30,9 @@ enum SiteState {
     HAPROXY_DOWN,
     STANDBY_DOWN,
     STANDBY_AND_NGINX_DOWN,
-    PRIMARY_DOWN
+    PRIMARY_DOWN,
+    /** Redis has got SIGSTOP. The kernel still accepts its connections. */
+    REDIS_FROZEN,
+    PRIMARY_FROZEN,
+    HAPROXY_FROZEN
 }
