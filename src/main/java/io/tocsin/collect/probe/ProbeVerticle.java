@@ -24,12 +24,10 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -205,9 +203,16 @@ public final class ProbeVerticle extends VerticleBase {
                 && ofNode.stream()
                         .noneMatch(other -> other.name().equals(settings.name())
                                 && server.equals(ProbeKind.of(other, kinds).tlsServer(other.target())))) {
+            gone.addAll(CertificateReadings.series(
+                    null, settings.name(), Head.of(settings.cluster(), settings.node(), now, ttl)));
+        }
+        if (settings.target() instanceof ProbeSettings.Http page
+                && ofNode.stream().noneMatch(other -> goesTheSameWay(other, page))) {
             Head head = Head.of(settings.cluster(), settings.node(), now, ttl);
-            gone.addAll(CertificateReadings.series(null, settings.name(), head));
-            redirectedHosts().forEach(host -> gone.addAll(CertificateReadings.series(host, settings.name(), head)));
+            // a redirect from http to https gives a probe without TLS a certificate of its own
+            knownServers().stream()
+                    .filter(host -> host != null || server == null)
+                    .forEach(host -> gone.addAll(CertificateReadings.series(host, settings.name(), head)));
         }
         Set<String> metrics = new TreeSet<>(kind.metrics(settings.target()));
         ofNode.stream()
@@ -221,6 +226,13 @@ public final class ProbeVerticle extends VerticleBase {
         reporter.sendLast(gone.stream()
                 .<Telemetry>map(reading -> SystemState.gone(reading, reason, now))
                 .toList());
+    }
+
+    private boolean goesTheSameWay(ProbeSettings other, ProbeSettings.Http page) {
+        return other.name().equals(settings.name())
+                && other.target() instanceof ProbeSettings.Http next
+                && next.followRedirects()
+                && next.url().equals(page.url());
     }
 
     private Future<List<Telemetry>> round() {
@@ -351,9 +363,10 @@ public final class ProbeVerticle extends VerticleBase {
 
     /** Ends the alerts on the servers that a check has passed without. One that fails may only have stopped short of them. */
     private void endCertificatesOffTheWay(ProbeResult passed, Head head) {
-        for (String host : redirectedHosts()) {
-            if (passed.certificates().stream()
-                    .noneMatch(seen -> seen.redirected() && seen.host().equals(host))) {
+        for (String host : knownServers()) {
+            if (host != null
+                    && passed.certificates().stream()
+                            .noneMatch(seen -> seen.redirected() && seen.host().equals(host))) {
                 String reason = "probe " + settings.name() + " is no longer redirected to " + host;
                 List<Telemetry> gone = CertificateReadings.series(host, settings.name(), head).stream()
                         .<Telemetry>map(one -> SystemState.gone(one, reason, head.receivedAt()))
@@ -367,10 +380,9 @@ public final class ProbeVerticle extends VerticleBase {
         }
     }
 
-    private List<String> redirectedHosts() {
-        return Arrays.stream(certificateMetrics.keySet().toArray(new String[0]))
-                .filter(Objects::nonNull)
-                .toList();
+    /** A copy of the keys of {@link #certificateMetrics}. */
+    private List<String> knownServers() {
+        return new ArrayList<>(certificateMetrics.keySet());
     }
 
     private static double millis(Duration time) {

@@ -248,7 +248,9 @@ public final class Replicas {
                         .orElse(null);
         if (old == null) {
             replica.lacksPredecessor &= service.numbered.values().stream()
-                    .anyMatch(one -> one != replica && one.heardAt.isBefore(replica.since.plus(Replica.OVERLAP)));
+                    .anyMatch(one -> one != replica
+                            && !one.isSilentAt(replica.heardAt)
+                            && one.heardAt.isBefore(replica.since.plus(Replica.OVERLAP)));
             return;
         }
         replica.lacksPredecessor = false;

@@ -120,6 +120,12 @@ class CertificateAlertsTest {
 
         site.answer(200);
         tocsin.skipping(60).until(() -> open(DAYS).isEmpty());
+
+        site.redirect("https://" + host + "/");
+        awaitFiring(DAYS);
+        tocsin.config("collect: {probes: {}}");
+        tocsin.run("reload");
+        tocsin.skipping(60).until(() -> open(DAYS).isEmpty());
     }
 
     @Test
