@@ -190,7 +190,7 @@ class ArchitectureTest {
             bench      | io.vertx.. io.micrometer.. com.fasterxml.jackson.. com.sun.management.. org.HdrHistogram.. picocli.. org.sqlite com.google.protobuf.. io.netty.buffer io.netty.handler.codec.compression
             cli        | io.vertx.. io.micrometer.. picocli.. com.fasterxml.jackson.. ch.qos.logback.. com.github.difflib.. org.eclipse.jgit.diff.. org.eclipse.jgit.merge.. org.yaml.snakeyaml..
             config     | io.vertx.core.. io.micrometer.. com.fasterxml.jackson.. javax.crypto..
-            api        | io.vertx.. io.micrometer.. com.fasterxml.jackson.. io.netty.handler.codec.. io.netty.handler.ipfilter io.netty.util at.favre.lib.. org.commonmark..
+            api        | io.vertx.. io.micrometer.. com.fasterxml.jackson.. io.netty.handler.codec.. io.netty.handler.ipfilter io.netty.handler.ssl io.netty.util io.netty.util.concurrent at.favre.lib.. org.commonmark..
             notify     | io.vertx.. io.micrometer.. com.fasterxml.jackson.. ch.qos.logback.. com.samskivert.mustache javax.crypto..
             collect    | io.vertx.. io.micrometer.. com.fasterxml.jackson.. oshi.. javax.naming.. com.google.protobuf.. io.netty.buffer io.netty.handler.codec io.netty.handler.codec.compression
             report     | io.vertx.core..
