@@ -14,13 +14,5 @@
 #
 # The keys are also listed in docs/reference/configuration.md.
 
-# With 2, Tocsin records readings, calls only for critical alerts, holds
-# warnings back from people between 22:00 and 07:00, and tells people about
-# their shifts. With 3, HTTP probes also follow redirects and wait up to ten
-# seconds, and time_zone applies to all hours. With 4, a critical alert pages
-# the rota oncall at once, and a row that routes to nobody does not escalate.
-# With 1, it does none of these. Keys that you set always win.
-defaults: 4
-
 # Hours in files, commands and messages are in UTC until you name your zone.
 # time_zone: Europe/Vienna

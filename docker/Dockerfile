@@ -8,7 +8,6 @@ FROM debian:13-slim AS build
 # The runtime is made here, from Debian's JDK for the processor of the image: x86-64 or ARM64.
 RUN apt-get update && apt-get install -y --no-install-recommends openjdk-21-jdk-headless
 ADD target/package/tocsin.tar.gz /opt/
-# A new image replaces config/tocsin.yaml, so that file says "defaults: 1": an upgrade must not change who is called when.
 # A release has no compiled rules, as it must be reproducible. Without them in the jar, every new container would compile them.
 # The class archives halve the time of a start. They are valid only for this path, this runtime and this time of the jar.
 # That time is a whole second, because a copy to another stage may round it.
@@ -19,7 +18,6 @@ RUN mv /opt/tocsin-* /opt/tocsin \
  && runtime/bin/java -XX:TieredStopAtLevel=1 -cp lib/tocsin.jar io.tocsin.evaluate.engine.ShippedRuleModule rules /tmp/compiled \
  && jar --update --file lib/tocsin.jar -C /tmp/compiled io \
  && touch -d "@$(date +%s)" lib/tocsin.jar \
- && sed -i -E 's/^defaults: [0-9]+$/defaults: 1/' config/tocsin.yaml \
  && for each in run commands; do sh lib/archive-classes.sh runtime/bin/java /opt/tocsin/lib/tocsin.jar rules $each lib; done
 
 FROM debian:13-slim

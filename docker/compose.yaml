@@ -39,10 +39,6 @@ x-settings: &settings
   TOCSIN__HAZELCAST__MEMBERS: tocsin-1.bus:5701,tocsin-2.bus:5701,tocsin-3.bus:5701
   # In a container, these values would partly be those of the host, and be reported three times.
   TOCSIN__COLLECT__HOST__ENABLED: "false"
-  TOCSIN__ONCALL__CALLS_FOR: critical
-  TOCSIN__ONCALL__QUIET_HOURS: "22:00-07:00"
-  TOCSIN__ONCALL__SHIFT_NOTICES: "true"
-  TOCSIN__TELEMETRY__RECORD: "true"
   TOCSIN__RECEIVERS__SLACK__URL_FILE: /run/secrets/slack_url
   # The address in notifications must be one that people can open.
   TOCSIN__RECEIVERS__SLACK__LINK: http://127.0.0.1:8626

@@ -13,12 +13,6 @@ data:
     receivers:
       slack: {url_file: /run/secrets/tocsin/slack_url}
       pagerduty: {routing_key_file: /run/secrets/tocsin/pagerduty_key}
-    oncall:
-      calls_for: critical
-      quiet_hours: "22:00-07:00"
-      shift_notices: true
-    telemetry:
-      record: true
 ---
 # Your own rules, tables and scenarios. They apply beside the default rules of the image.
 apiVersion: v1

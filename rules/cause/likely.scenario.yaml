@@ -288,7 +288,6 @@ cases:
   oncall:
     people: {ann: {phone: "+15555550100", ways: [sms, call]}}
     rotas: {oncall: {people: [ann], every: 7d, handover: "09:00", from: 2026-01-01}}
-  defaults: 4
   interval: 15s
   series:
     haproxy_backend_errors_percent{node=lb, proxy=shop}: 0x11 100x60
@@ -352,7 +351,6 @@ cases:
   oncall:
     people: {ann: {phone: "+15555550100", ways: [sms, call]}}
     rotas: {oncall: {people: [ann], every: 7d, handover: "09:00", from: 2026-01-01}}
-  defaults: 4
   timeline:
   - at: 0s
     send: {type: component_health, node: n1, component: site, status: unhealthy, details: {check: site}, ttl: 1h}

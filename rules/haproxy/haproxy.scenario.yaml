@@ -75,7 +75,6 @@ cases:
   oncall:
     people: {ann: {phone: "+15555550100", ways: [sms every 2m]}}
     rotas: {oncall: {people: [ann], every: 7d, handover: "09:00", from: 2026-01-01}}
-  defaults: 4
   interval: 15s
   series:
     haproxy_backend_errors_percent{node=n1, proxy=shop}: 0x11 100 100 0 0 100 100 0 0 100 100 0 0 100 100 0 0 100 100 0 0 100 100 0 0 100 100 0 0 100 100 0 0 100 100 0 0

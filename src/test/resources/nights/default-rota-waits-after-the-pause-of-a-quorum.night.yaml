@@ -13,7 +13,6 @@ installation:
   windows: []
   handover: 4680
 events:
-- NewDefaults: {span: 03:00:00}
 - Outage: {span: 03:28:16-04:10:43, nodes: [n1, n2]}
 - Answer: {span: 03:35:26, choice: 981, lasts: 720}
 - Chosen: {span: 03:35:26, receiver: db-chat, alert: "quorum_lost default"}

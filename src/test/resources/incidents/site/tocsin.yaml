@@ -1,4 +1,3 @@
-defaults: 4
 collect:
   scrape:
     haproxy:

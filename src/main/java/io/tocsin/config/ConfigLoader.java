@@ -29,7 +29,6 @@ import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.TimeZones;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.ExtraSettings;
-import io.tocsin.platform.settings.InitialValues;
 import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.SettingPlace;
@@ -263,7 +262,6 @@ public final class ConfigLoader {
         OverrideLayers layers = new OverrideLayers(tree, report);
         layers.environment(source.environment());
         layers.commandLine(source.sets());
-        InitialValues.apply(Kinds.KEYS, tree);
         ProxyReader.addVariables(tree, source.environment());
         ReceiverTemplates.apply(tree);
         TargetsByLabel.apply(Kinds.KEYS.keys().get("receivers"), tree);
@@ -273,17 +271,16 @@ public final class ConfigLoader {
 
     private static Settings settings(ConfigSource source, YamlNode.Mapping tree, ProblemCollector report) {
         try (ConfigSection root = new ConfigSection(Kinds.KEYS, tree, report)) {
-            return new ConfigLoader(report, source.overrides(), root).settings(RoutingDefaults.areOfUneditedFile(tree));
+            return new ConfigLoader(report, source.overrides(), root).settings();
         }
     }
 
-    /** @param unedited whether the file sets nothing but {@code defaults} */
-    private Settings settings(boolean unedited) {
+    private Settings settings() {
         Path data = overrides.data() == null ? Path.of("data") : overrides.data();
-        int defaults = root.value(InitialValues.KEY);
         HttpSettings http = HttpReader.read(root, data);
         ConfigSection rulesSection = root.section("rules");
-        TimeZones zones = TimeZonesReader.read(root, rulesSection, defaults);
+        TimeZones zones = TimeZonesReader.read(root, rulesSection);
+        MovedHours moved = MovedHours.read(root, rulesSection, zones);
         RulesSettings rules = rules(rulesSection);
         ConfigSection storeSection = root.section("store");
         StoreSettings store =
@@ -298,8 +295,7 @@ public final class ConfigLoader {
         OnCallReader onCallReader = new OnCallReader(
                 receiversReader.routedLike(), receiversReader.names(), WayServiceSettings.ways(wayServices));
         ZoneId readerZone = zones.readers();
-        OnCallSettings onCall = RoutingDefaults.applied(
-                onCallReader.read(root, rules.zone(), readerZone), receiversReader.names(), root, unedited);
+        OnCallSettings onCall = onCallReader.read(root, rules.zone(), readerZone);
         List<ReceiverSettings> receivers =
                 receiversReader.read(readerZone, onCallReader.receiverZones(), onCallReader.quietHours());
         new TreeMap<>(onCall.personSettings())
@@ -321,7 +317,7 @@ public final class ConfigLoader {
                 collect.section("host").byDefault("node", hostName()).build(HostSettings.class),
                 collect.section("http").build(HttpIntakeSettings.class),
                 collect.section("bus").build(BusIntakeSettings.class),
-                collect.entries("probes", probe -> ProbesReader.read(probe, Kinds.PROBES, defaults)),
+                collect.entries("probes", probe -> ProbesReader.read(probe, Kinds.PROBES)),
                 receivers,
                 HazelcastReader.withMembers(root.entries("clusters", ConfigLoader::cluster), hazelcast),
                 watchdog(root.section("watchdog")),
@@ -338,6 +334,7 @@ public final class ConfigLoader {
                         root.section("report"), readerZone, receiversReader.names(), keepingIncidents(receivers)),
                 "none".equals(link) || Objects.equals(link, apiUrl(http)) ? null : link,
                 extras().with(OnCallReader.TESTED_ROTAS, onCallReader.testedRotas())
+                        .with(MovedHours.SLOT, moved)
                         .with(StoreReader.UNVERIFIED, StoreReader.unverified(storeSection, store)));
     }
 
@@ -378,7 +375,7 @@ public final class ConfigLoader {
             section.show("url", null);
         }
         boolean needsDelivery = Boolean.TRUE.equals(section.value("needs_delivery"));
-        Secret url = section.has("url") || section.has("every") || needsDelivery ? section.secret("url") : null;
+        Secret url = section.has("url") || section.has("every") ? section.secret("url") : null;
         return url == null ? null : new WatchdogSettings(url, every, needsDelivery);
     }
 

@@ -2,9 +2,11 @@ package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.evaluate.parse.RuleMarks;
+import io.tocsin.evaluate.routes.DefaultNames;
 import io.tocsin.evaluate.routes.FallbackWarning;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
+import io.tocsin.evaluate.rules.OlderRules;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Consequence;
 import io.tocsin.model.Escalation;
@@ -343,11 +345,14 @@ public final class AlertConclusions {
         boolean shipped = routing == null || keepsShippedRoutes(routing);
         for (Drawn one = newest.get(alertId); one != null; one = one.older) {
             if (one.conclusion instanceof Route route) {
-                if (!isFallback(one.rule)) {
+                RuleMarks ofRule = marks.apply(one.rule);
+                if (!ofRule.fallback() && !DefaultNames.isSelector(route.receiver())) {
                     visitor.accept(route, one.rule);
-                } else if (shipped) {
-                    for (String name : ofDefaultRule.apply(route.receiver())) {
-                        visitor.accept(new Route(alertId, name, route.grouping(), route.group()), one.rule);
+                } else if (shipped || !ofRule.fallback()) {
+                    for (String written : OlderRules.routedBy(ofRule, route.receiver())) {
+                        for (String name : ofDefaultRule.apply(written)) {
+                            visitor.accept(new Route(alertId, name, route.grouping(), route.group()), one.rule);
+                        }
                     }
                 }
             }
@@ -383,7 +388,7 @@ public final class AlertConclusions {
     /** The same, each with the name of the rule that has concluded it for longest. */
     public Map<Escalation, String> escalationRules(String alertId) {
         if (keepsShippedEscalation(alertId)) {
-            return of(alertId, Escalation.class);
+            return widened(alertId, of(alertId, Escalation.class));
         }
         Map<Escalation, String> found = new HashMap<>(4);
         for (Drawn one = newest.get(alertId); one != null; one = one.older) {
@@ -392,6 +397,35 @@ public final class AlertConclusions {
             }
         }
         return found;
+    }
+
+    /** A default level that calls the next person of the default rota also calls the {@link #nextOfRows}. */
+    private Map<Escalation, String> widened(String alertId, Map<Escalation, String> levels) {
+        if (!rows.containsKey(alertId)) {
+            return levels;
+        }
+        Map<Escalation, String> found = new HashMap<>(4);
+        levels.forEach((level, rule) -> {
+            List<String> names = level.to();
+            if (names.contains(DefaultNames.NEXT_OF_ROTA) && isFallback(rule)) {
+                names = Stream.concat(names.stream(), nextOfRows(alertId).stream())
+                        .distinct()
+                        .toList();
+            }
+            found.put(new Escalation(alertId, level.level(), level.after(), names, level.reason()), rule);
+        });
+        return found;
+    }
+
+    /** The next person of each rota in those rows of an alert that leave it to the default escalation, such as {@code dba/next}. */
+    public List<String> nextOfRows(String alertId) {
+        RowRouting routing = rows.get(alertId);
+        return routing == null
+                ? List.of()
+                : routing.withShippedSteps()
+                        .map(DefaultNames::nextOf)
+                        .filter(name -> !name.equals(DefaultNames.NEXT_OF_ROTA) && reaches.test(name))
+                        .toList();
     }
 
     /** Whether no row replaces the shipped escalation of an alert. */

@@ -25,6 +25,7 @@ import io.tocsin.evaluate.parse.StaleReadings;
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.evaluate.rules.DrlFiles;
+import io.tocsin.evaluate.rules.OlderRules;
 import io.tocsin.evaluate.rules.ReadMetrics;
 import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.tables.LimitDrl;
@@ -111,6 +112,7 @@ public final class RuleSet implements AutoCloseable {
     private final List<RuleProblem> reviewProblems;
     private final Set<Class<?>> factTypes;
     private final Set<String> routedReceivers;
+    private final List<String> placesWithHours;
     private final Set<String> recoveryActions;
 
     /** The files that were left out as drafts. */
@@ -154,6 +156,7 @@ public final class RuleSet implements AutoCloseable {
         this.reviewProblems = files.reviewProblemsWhileRunning();
         this.factTypes = files.factTypes();
         this.routedReceivers = files.routedReceivers();
+        this.placesWithHours = files.placesWithHours();
         this.recoveryActions = files.recoveryActions();
         this.drafts = drafts;
         this.routes = files.routes();
@@ -199,6 +202,7 @@ public final class RuleSet implements AutoCloseable {
         this.reviewProblems = other.reviewProblems;
         this.factTypes = other.factTypes;
         this.routedReceivers = other.routedReceivers;
+        this.placesWithHours = other.placesWithHours;
         this.recoveryActions = other.recoveryActions;
         this.drafts = other.drafts;
         this.routes = routes;
@@ -507,8 +511,13 @@ public final class RuleSet implements AutoCloseable {
         return routedReceivers;
     }
 
+    /** The rules and rows that go by hours in {@code rules.zone}, each as file and line. */
+    public List<String> placesWithHours() {
+        return placesWithHours;
+    }
+
     /**
-     * The receivers that rules in DRL name literally.
+     * The names that the routes of rules in DRL have literally, including optional ones.
      *
      * @param withFallbacks whether those rules count that rows of tables of routes replace
      */
@@ -516,7 +525,8 @@ public final class RuleSet implements AutoCloseable {
         return rules.values().stream()
                 .filter(rule -> !isRow(rule) && !disabled.contains(rule.ref().name()))
                 .filter(rule -> withFallbacks || !marks(rule.ref().name()).fallback())
-                .flatMap(rule -> RightSide.of(rule.text()).receivers().stream())
+                .flatMap(rule -> RightSide.of(rule.text()).receivers().stream()
+                        .flatMap(name -> OlderRules.routedBy(marks(rule.ref().name()), name).stream()))
                 .collect(Collectors.toSet());
     }
 

@@ -10,21 +10,33 @@ import java.util.Set;
  * @param quietHours when its warnings wait; null if they never do
  */
 public record DefaultRoute(boolean warnings, QuietHours quietHours) {
-    private static final String WITH_WARNINGS = "slack";
-    private static final String CRITICAL_ONLY = "pagerduty";
+    /** The receivers that a default rule names, apart from the log. */
+    public static final Set<String> NAMES = Set.of("slack", "pagerduty");
 
-    /** The names to which the default rules route, apart from the log. */
-    public static final Set<String> NAMES = Set.of(WITH_WARNINGS, CRITICAL_ONLY);
-
-    /** The rota to which the default rules escalate. From {@code defaults: 4} on, critical alerts are routed to it too. */
+    /** The rota to which the default rules route critical alerts, and escalate. */
     public static final String ROTA = "oncall";
 
-    /** Whether a name is the one to which the default rules route only critical alerts. */
-    static boolean isForCriticalAlerts(String name) {
-        return name.equals(CRITICAL_ONLY);
+    /** In a route, this stands for the receivers that ask for critical alerts alone. */
+    public static final String CRITICAL_ONLY = "alerts: critical";
+
+    /** In a route, this stands for the receivers that ask for warnings too, by day or at any hour. */
+    public static final String WITH_WARNINGS = "alerts: critical_and_warnings";
+
+    /** The file of the default rule for the rota, below the rules folder. */
+    public static final String ROTA_FILE = "routing/oncall_rota.drl";
+
+    /** The file of the default rules for the key {@code alerts}. */
+    public static final String ALERTS_FILE = "routing/receiver_alerts.drl";
+
+    /** The names in the default routes that stand for nobody unless the configuration has somebody for them. */
+    public static final Set<String> OPTIONAL = Set.of(ROTA, CRITICAL_ONLY, WITH_WARNINGS);
+
+    /** Whether a name in a route stands for the receivers with a value of the key {@code alerts}. */
+    public static boolean isSelector(String name) {
+        return name.equals(CRITICAL_ONLY) || name.equals(WITH_WARNINGS);
     }
 
-    /** The name to which the default rules route these alerts. */
+    /** The name by which rules route to such a receiver. */
     public String nameInRules() {
         return warnings ? WITH_WARNINGS : CRITICAL_ONLY;
     }

@@ -12,7 +12,6 @@ import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings.Defaults;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.ExtraSettings;
-import io.tocsin.platform.settings.InitialValues;
 import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.SettingProblem;
@@ -65,6 +64,7 @@ public final class OnCallReader {
 
     private PersonSettings.QuietHours quietHours;
     private Set<LocalDate> holidays = Set.of();
+    private boolean sparesSleepers = true;
 
     /**
      * For a configuration.
@@ -78,13 +78,16 @@ public final class OnCallReader {
         this.receivers = receivers;
     }
 
-    /** The people and rotas below the key {@code oncall} of another file, with its {@code holidays} and {@code defaults}; their default zone is UTC. */
+    /**
+     * The people and rotas below the key {@code oncall} of a scenario, with its {@code holidays}. Their default zone is UTC. A case begins
+     * at night, so warnings neither wait nor lose their calls unless it says so.
+     */
     public static OnCallSettings read(YamlNode.Mapping keys, Consumer<SettingProblem> problems) {
         ProblemCollector report = new ProblemCollector();
         ConfigSection root = new ConfigSection(Key.COMMON, keys, report);
-        OnCallSettings settings = new OnCallReader(Map.of(), Set.of(), Set.of(WayKind.values()))
-                .read(root, ZoneOffset.UTC, ZoneOffset.UTC)
-                .withDefaults(root.value(InitialValues.KEY));
+        OnCallReader reader = new OnCallReader(Map.of(), Set.of(), Set.of(WayKind.values()));
+        reader.sparesSleepers = false;
+        OnCallSettings settings = reader.read(root, ZoneOffset.UTC, ZoneOffset.UTC);
         report.problems().forEach(problems);
         return settings;
     }
@@ -119,9 +122,15 @@ public final class OnCallReader {
         }
     }
 
-    private static Defaults defaults(ConfigSection section) {
+    private Defaults defaults(ConfigSection section) {
+        if (!sparesSleepers) {
+            section.byDefault("calls_for", Severity.INFO.wire())
+                    .byDefault("quiet_hours", PersonSettings.QuietHours.NONE);
+        }
         Severity calls = Severity.ofWord(section.text("calls_for")).orElseThrow();
-        return new Defaults(calls == Severity.INFO ? null : calls, PersonReader.quietHours(section, ZoneOffset.UTC));
+        return new Defaults(
+                calls == Severity.INFO ? null : calls,
+                PersonReader.quietHours(section, section.text("quiet_hours"), ZoneOffset.UTC));
     }
 
     /** Null if the key is not set. */

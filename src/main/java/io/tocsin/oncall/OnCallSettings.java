@@ -39,7 +39,6 @@ import java.util.stream.Stream;
  * @param zones in which hours are read; null where no configuration says so, as in a scenario
  * @param ackFor how long an acknowledgement lasts that names no duration; null for no limit
  * @param holidays the dates that count as Sundays in the hours of rotas and routing tables
- * @param defaults the key of that name, from 1 on, as far as it decides who is notified
  */
 public record OnCallSettings(
         Map<String, String> routedLike,
@@ -51,11 +50,7 @@ public record OnCallSettings(
         Map<String, DefaultRoute> defaultRoutes,
         TimeZones zones,
         Duration ackFor,
-        Set<LocalDate> holidays,
-        int defaults) {
-    /** The lowest value of {@link #defaults} with which the rota is paged at once, and {@code nobody} does not escalate. */
-    public static final int ROTA_DEFAULTS = 4;
-
+        Set<LocalDate> holidays) {
     /** Rules name receivers only. */
     public static final OnCallSettings NONE = new OnCallSettings(Map.of(), Map.of(), Map.of());
 
@@ -69,7 +64,7 @@ public record OnCallSettings(
         holidays = Set.copyOf(holidays);
     }
 
-    /** Without holidays, and with the defaults of the first release. */
+    /** Without holidays. */
     public OnCallSettings(
             Map<String, String> routedLike,
             Map<String, List<Contact>> people,
@@ -90,8 +85,7 @@ public record OnCallSettings(
                 defaultRoutes,
                 zones,
                 ackFor,
-                Set.of(),
-                1);
+                Set.of());
     }
 
     /** Without time zones, and without receivers that have the key {@code alerts}. */
@@ -207,8 +201,7 @@ public record OnCallSettings(
                 routes,
                 timeZones,
                 ackFor,
-                holidays,
-                defaults);
+                holidays);
     }
 
     /** The same with another {@link #ackFor}. */
@@ -223,8 +216,7 @@ public record OnCallSettings(
                 defaultRoutes,
                 zones,
                 other,
-                holidays,
-                defaults);
+                holidays);
     }
 
     /** The same with other {@link #holidays}. */
@@ -239,34 +231,7 @@ public record OnCallSettings(
                 defaultRoutes,
                 zones,
                 ackFor,
-                dates,
-                defaults);
-    }
-
-    /** The same with other {@link #defaults}. */
-    public OnCallSettings withDefaults(int level) {
-        return new OnCallSettings(
-                routedLike,
-                people,
-                rotas,
-                personSettings,
-                countryCodes,
-                shiftNotices,
-                defaultRoutes,
-                zones,
-                ackFor,
-                holidays,
-                level);
-    }
-
-    /** Whether the default routing of a critical alert includes {@link DefaultRoute#ROTA}. */
-    public boolean pagesRotaAtOnce() {
-        return defaults >= ROTA_DEFAULTS;
-    }
-
-    /** Whether an alert whose rows all say {@code nobody} is spared the default escalation. */
-    public boolean nobodyMeansNever() {
-        return defaults >= ROTA_DEFAULTS;
+                dates);
     }
 
     /** The zone of the hours in rules and routing tables; the given one if these settings have no {@link #zones}. */
@@ -286,8 +251,7 @@ public record OnCallSettings(
                 defaultRoutes,
                 zones,
                 ackFor,
-                holidays,
-                defaults);
+                holidays);
     }
 
     /**
@@ -306,17 +270,7 @@ public record OnCallSettings(
             chosen.put(name, person.with(ways.quietHours()));
         });
         return new OnCallSettings(
-                routedLike,
-                working,
-                rotas,
-                chosen,
-                countryCodes,
-                shiftNotices,
-                defaultRoutes,
-                zones,
-                ackFor,
-                holidays,
-                defaults);
+                routedLike, working, rotas, chosen, countryCodes, shiftNotices, defaultRoutes, zones, ackFor, holidays);
     }
 
     /**

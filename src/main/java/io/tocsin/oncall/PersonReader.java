@@ -69,16 +69,15 @@ public final class PersonReader {
                                     : " before setting up a contact method in the web UI, under How to reach me"));
         }
         boolean neverQuiet = QuietHours.NONE.equals(entry.optional("quiet_hours"));
-        QuietHours quiet = neverQuiet ? null : defaults.applyTo(quietHours(entry, zone), zone);
+        QuietHours quiet =
+                neverQuiet ? null : defaults.applyTo(quietHours(entry, entry.optional("quiet_hours"), zone), zone);
         return new PersonSettings(phone, contacts, quiet, zone, available, defaults);
     }
 
     /** The hours of the key {@code quiet_hours} in a section; null if it names none. */
-    static QuietHours quietHours(ConfigSection section, ZoneId zone) {
+    static QuietHours quietHours(ConfigSection section, String written, ZoneId zone) {
         return section.parsed(
-                "quiet_hours",
-                section.optional("quiet_hours"),
-                text -> text.equals(QuietHours.NONE) ? null : QuietHours.parse(text, zone));
+                "quiet_hours", written, text -> text.equals(QuietHours.NONE) ? null : QuietHours.parse(text, zone));
     }
 
     /** The contacts that can be expected to work, as far as the configuration tells; after {@link #read}. */

@@ -293,7 +293,6 @@ public final class Recipients {
                 || receivers.equals(others.receivers)
                         && alike.equals(others.alike)
                         && settings.defaultRoutes().equals(others.settings.defaultRoutes())
-                        && settings.pagesRotaAtOnce() == others.settings.pagesRotaAtOnce()
                         && schedules.keySet().equals(others.schedules.keySet())
                         && settings.people()
                                 .keySet()
@@ -301,37 +300,32 @@ public final class Recipients {
     }
 
     /**
-     * The names to which a default rule routes when it says this name. These are the receivers whose key {@code alerts} asks for that
-     * rule's alerts, and the name itself if it leads somewhere and has no such key. If no receiver has the key, it is the name alone.
-     * From {@code defaults: 4} on, the rule for critical alerts also routes to {@link DefaultRoute#ROTA}, if that exists.
+     * The names to which a default rule routes when it says this name. A {@linkplain DefaultRoute#isSelector selector} stands for the
+     * receivers with that key {@code alerts}, and the rota for itself if it exists. A receiver {@code slack} or {@code pagerduty} that has
+     * the key goes by it instead, and one that is missing is left out once any receiver has the key.
      */
     public List<String> ofDefaultRule(String name) {
-        List<String> names = byKeyAlerts(name);
-        return settings.pagesRotaAtOnce() && DefaultRoute.isForCriticalAlerts(name) && knows(DefaultRoute.ROTA)
-                ? Stream.concat(names.stream(), Stream.of(DefaultRoute.ROTA))
-                        .distinct()
-                        .toList()
-                : names;
-    }
-
-    /** Whether a name is among those of {@link #ofDefaultRule} only because of {@code defaults: 4}. */
-    public boolean isAddedByDefaults(String name, String nameInRule) {
-        return ofDefaultRule(nameInRule).contains(name)
-                && !byKeyAlerts(nameInRule).contains(name);
-    }
-
-    private List<String> byKeyAlerts(String name) {
         Map<String, DefaultRoute> routes = settings.defaultRoutes();
-        if (routes.isEmpty() || !DefaultRoute.NAMES.contains(name)) {
-            return List.of(name);
+        if (DefaultRoute.isSelector(name)) {
+            List<String> names = new ArrayList<>(routes.size());
+            routes.forEach((receiver, route) -> {
+                if (route.nameInRules().equals(name)) {
+                    names.add(receiver);
+                }
+            });
+            return names;
         }
-        List<String> names = new ArrayList<>(knows(name) && !routes.containsKey(name) ? List.of(name) : List.of());
-        routes.forEach((receiver, route) -> {
-            if (route.nameInRules().equals(name)) {
-                names.add(receiver);
-            }
-        });
-        return names;
+        boolean leftOut = DefaultRoute.NAMES.contains(name)
+                ? routes.containsKey(name) || !routes.isEmpty() && !knows(name)
+                : name.equals(DefaultRoute.ROTA) && !knows(name);
+        return leftOut ? List.of() : List.of(name);
+    }
+
+    /** The names in the default routing rules that lead to no receiver. */
+    public Set<String> missingDefaultNames() {
+        return Stream.concat(DefaultRoute.NAMES.stream(), DefaultRoute.OPTIONAL.stream())
+                .filter(name -> ofDefaultRule(name).stream().noneMatch(this::knows))
+                .collect(Collectors.toSet());
     }
 
     /** Whether a name can lead to a receiver, or is one of the default rules that the key {@code alerts} has made unnecessary. */

@@ -8,8 +8,7 @@ import java.util.Map;
  *
  * @param rules that of the hours in files: rules, routing tables, maintenance windows and rotas
  * @param readers that of messages and commands, which is the key {@code time_zone}
- * @param unified whether {@code time_zone} is set and governs all hours, as it does from {@code defaults: 3} on. If not, a time
- *     of day in an override is read in the zone of its rota
+ * @param unified whether {@code time_zone} is set. If not, a time of day in an override is read in the zone of its rota
  * @param nights by person, the zone that a receiver of theirs names, if they name neither a zone nor quiet hours themselves
  */
 public record TimeZones(ZoneId rules, ZoneId readers, boolean unified, Map<String, ZoneId> nights) {

@@ -108,8 +108,8 @@ public final class GuardCheck {
         private final boolean rulesDiffer;
 
         private Run(RuleSet inForce, RuleSet edited) {
-            before = new ScenarioRunner(inForce, threads, Set.of(), site);
-            after = new ScenarioRunner(edited, threads, Set.of(), site);
+            before = new ScenarioRunner(inForce, threads, Set::of, site);
+            after = new ScenarioRunner(edited, threads, Set::of, site);
             rulesDiffer = !inForce.hash().equals(edited.hash());
         }
 

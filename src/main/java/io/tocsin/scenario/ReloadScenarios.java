@@ -69,7 +69,7 @@ public final class ReloadScenarios {
      */
     public Result run(RuleSet rules, Path folder, UnaryOperator<List<String>> files, BooleanSupplier giveWay) {
         long end = System.nanoTime() + limit.toNanos();
-        ScenarioRunner runner = new ScenarioRunner(rules, threads, missing, site);
+        ScenarioRunner runner = new ScenarioRunner(rules, threads, () -> missing, site);
         RuleFolderListing tree = RuleFolderListing.of(folder, ScenarioFile.ENDING);
         List<RuleProblem> problems = rules.rules().stream()
                 .filter(rule -> !rules.isRouteRow(rule))

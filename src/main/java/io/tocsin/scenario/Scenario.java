@@ -5,6 +5,7 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.platform.settings.SettingPlace;
 import io.tocsin.silence.MaintenanceSettings;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,15 +24,22 @@ import java.util.function.Function;
  * @param cases its cases, each of which starts without telemetry and alerts
  * @param guard whether an edit of the rules is refused if it makes one of its cases fail, even if only a number changes
  * @param knownFailure whether it is a guard that is known to fail until the rules are corrected
+ * @param uselessKeys where its cases have the key {@code defaults}, which has no effect
  */
-public record Scenario(String file, String description, List<Case> cases, boolean guard, boolean knownFailure) {
+public record Scenario(
+        String file,
+        String description,
+        List<Case> cases,
+        boolean guard,
+        boolean knownFailure,
+        List<SettingPlace> uselessKeys) {
     public Scenario {
         cases = List.copyOf(cases);
     }
 
     /** The same with other cases. */
     public Scenario with(List<Case> some) {
-        return new Scenario(file, description, some, guard, knownFailure);
+        return new Scenario(file, description, some, guard, knownFailure, uselessKeys);
     }
 
     /**

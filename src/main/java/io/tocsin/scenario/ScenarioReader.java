@@ -4,6 +4,7 @@ import io.tocsin.model.Head;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
+import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.oncall.OnCallReader;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.platform.files.FileErrors;
@@ -43,6 +44,7 @@ public final class ScenarioReader {
             "maintenance",
             "oncall",
             "pagerduty",
+            "receivers",
             "interval",
             "scraped",
             "types",
@@ -52,6 +54,7 @@ public final class ScenarioReader {
     private static final Set<String> CLUSTER_KEYS = ordered("nodes", "quorum");
 
     private final ScenarioProblems problems;
+    private final List<SettingPlace> uselessKeys = new ArrayList<>();
 
     private ScenarioReader(ScenarioProblems problems) {
         this.problems = problems;
@@ -152,7 +155,8 @@ public final class ScenarioReader {
         if (knownFailure && !guard) {
             problems.add(keys.place("known_failure"), "known_failure: only a rule guard can be one", "add guard: true");
         }
-        return new Scenario(file, text(keys, "description", false), cases, guard, knownFailure);
+        return new Scenario(
+                file, text(keys, "description", false), cases, guard, knownFailure, List.copyOf(uselessKeys));
     }
 
     private boolean flag(YamlNode.Mapping keys, String key) {
@@ -189,6 +193,9 @@ public final class ScenarioReader {
 
     private Scenario.Case oneCase(YamlNode.Mapping keys, Map<String, Integer> lines) {
         problems.unknownKeys(keys, CASE_KEYS);
+        if (keys.get("defaults") != null) {
+            uselessKeys.add(keys.place("defaults"));
+        }
         String name = text(keys, "name", true);
         int line = keys.place().line();
         Integer first = name.isEmpty() ? null : lines.putIfAbsent(name, line);
@@ -198,8 +205,8 @@ public final class ScenarioReader {
                     "another case is named \"" + name + "\" too",
                     "the first one is on line " + first);
         }
-        OnCallSettings onCall =
-                OnCallReader.read(keys, problem -> problems.add(problem.place(), problem.message(), ""));
+        OnCallSettings onCall = OnCallReader.read(keys, problem -> problems.add(problem.place(), problem.message(), ""))
+                .withRouting(defaultRoutes(keys.get("receivers")), null);
         Scenario.Start start = start(keys);
         return new Scenario.Case(
                 name,
@@ -211,6 +218,28 @@ public final class ScenarioReader {
                 onCall,
                 pagerDuty(keys.get("pagerduty")),
                 new TimelineReader(problems, onCall, start.at()).timeline(keys));
+    }
+
+    /** By name, what the receivers under that key ask for. */
+    private Map<String, DefaultRoute> defaultRoutes(YamlNode listed) {
+        String example = "{phone: {alerts: critical}, chat: {alerts: critical_and_warnings}}";
+        Map<String, DefaultRoute> routes = new LinkedHashMap<>();
+        if (listed instanceof YamlNode.Mapping named) {
+            named.entries().forEach((name, entry) -> {
+                if (entry.value() instanceof YamlNode.Mapping written) {
+                    problems.unknownKeys(written, Set.of("alerts"));
+                }
+                Object keys = entry.value().plain();
+                boolean warnings = Map.of("alerts", "critical_and_warnings").equals(keys);
+                if (!warnings && !Map.of("alerts", "critical").equals(keys)) {
+                    problems.expected(entry.value(), "receivers." + name, "one of those in " + example);
+                }
+                routes.put(name, new DefaultRoute(warnings, null));
+            });
+        } else if (listed != null) {
+            problems.expected(listed, "receivers", example);
+        }
+        return routes;
     }
 
     /** The receiver {@code pagerduty}, and those that the case lists under that key. */

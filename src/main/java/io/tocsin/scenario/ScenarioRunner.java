@@ -8,12 +8,14 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
+import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Recipients;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -40,11 +43,14 @@ public final class ScenarioRunner {
     private final RuleSet rules;
     private final Map<RuleSet, RuleIndex> indexes = new ConcurrentHashMap<>();
     private final CaseThreads threads;
-    private final Set<String> missing;
+    private final Supplier<Set<String>> missing;
     private final Set<String> receivers = new TreeSet<>(SHIPPED_RECEIVERS);
 
     /** Those that exist without the site's tables, so that a row which names {@code oncall} changes no default scenario. */
     private final Set<String> receiversOfRules = new TreeSet<>(SHIPPED_RECEIVERS);
+
+    /** Whether a rule of the site names {@code oncall}. The default rule alone makes no such receiver. */
+    private final boolean routesToRota;
 
     private final RuleSet withoutExceptions;
     private final RuleSet withoutSiteTables;
@@ -61,15 +67,19 @@ public final class ScenarioRunner {
 
     /** The same with a site's mappings, which are read when the first of its own cases has scraped samples. */
     public ScenarioRunner(RuleSet rules, Conversion.Loader site) {
-        this(rules, new CaseThreads(MAX_ACTION_TIME), Set.of(), site);
+        this(rules, site, () -> DefaultRoute.OPTIONAL);
+    }
+
+    /** @param missing gives the names in the default routes that lead nowhere at the site, when a default case has failed */
+    public ScenarioRunner(RuleSet rules, Conversion.Loader site, Supplier<Set<String>> missing) {
+        this(rules, new CaseThreads(MAX_ACTION_TIME), missing, site);
     }
 
     ScenarioRunner(RuleSet rules, CaseThreads threads) {
-        this(rules, threads, Set.of(), Conversion::shipped);
+        this(rules, threads, () -> DefaultRoute.OPTIONAL, Conversion::shipped);
     }
 
-    /** @param missing those of the shipped receivers that lead nowhere in the site's configuration */
-    ScenarioRunner(RuleSet rules, CaseThreads threads, Set<String> missing, Conversion.Loader site) {
+    ScenarioRunner(RuleSet rules, CaseThreads threads, Supplier<Set<String>> missing, Conversion.Loader site) {
         this.site = site;
         this.missing = missing;
         this.rules = rules;
@@ -79,6 +89,10 @@ public final class ScenarioRunner {
         this.defaultRouting = new DefaultRouting(withoutSiteTables);
         receivers.addAll(rules.routedReceivers());
         receiversOfRules.addAll(rules.routes().rows().isEmpty() ? receivers : rules.receiversOfRules(true));
+        receiversOfRules.removeAll(DefaultRoute.OPTIONAL);
+        routesToRota = rules.routes().rows().isEmpty()
+                ? receivers.contains(DefaultRoute.ROTA)
+                : rules.receiversOfRules(false).contains(DefaultRoute.ROTA);
     }
 
     /** Opens an empty session, which takes long the first time, so that the times of cases leave it out. */
@@ -126,7 +140,7 @@ public final class ScenarioRunner {
             }
             return shipped.flatMap(defaultRouting::rulesFor)
                     .map(play)
-                    .map(standard -> judge(own, standard, play))
+                    .map(standard -> judge(own, standard, () -> play(withoutExceptions, file, asAtSite(one), giveWay)))
                     .orElse(own.result);
         } catch (CancellationException gaveWay) {
             return null;
@@ -146,21 +160,21 @@ public final class ScenarioRunner {
         }
     }
 
-    /** The default routing excuses a failure, unless the site's routing, with its tables, leaves a critical alert to the log. */
-    private CaseResult judge(Played own, Played standard, Function<RuleSet, Played> play) {
+    /** The default routing excuses a failure, unless the site's routing, with its tables and receivers, leaves a critical alert to the log. */
+    private CaseResult judge(Played own, Played standard, Supplier<Played> atSite) {
         if (!standard.result.passed()) {
             return own.result.mismatches().size()
                             <= standard.result.mismatches().size()
                     ? own.result
                     : standard.result;
         }
-        List<String> unheard = own.observed.criticalNotifiedOnlyIn(standard.observed, missing);
-        if (!unheard.isEmpty() && !rules.routes().rows().isEmpty()) {
-            Played withTables = play.apply(withoutExceptions);
+        List<String> unheard = own.observed.criticalNotifiedOnlyIn(standard.observed, missing.get());
+        if (!unheard.isEmpty()) {
+            Played withTables = atSite.get();
             if (withTables.hasFailedRule()) {
                 return withTables.result;
             }
-            unheard = withTables.observed.criticalNotifiedOnlyIn(standard.observed, missing);
+            unheard = withTables.observed.criticalNotifiedOnlyIn(standard.observed, missing.get());
         }
         return unheard.isEmpty()
                 ? standard.result
@@ -168,6 +182,31 @@ public final class ScenarioRunner {
                         "routing",
                         Text.clean("nobody would hear of the critical alert " + unheard.get(0)
                                 + "; route it to a receiver"));
+    }
+
+    /** The same case with a receiver for each optional name of the default routes that leads to somebody at the site. */
+    private Scenario.Case asAtSite(Scenario.Case one) {
+        Map<String, DefaultRoute> routes = new HashMap<>(one.onCall().defaultRoutes());
+        Set<String> keepingIncidents = new TreeSet<>(one.pagerDuty());
+        for (String name : DefaultRoute.OPTIONAL) {
+            if (missing.get().contains(name)) {
+                continue;
+            }
+            if (DefaultRoute.isSelector(name)) {
+                routes.put(name, new DefaultRoute(name.equals(DefaultRoute.WITH_WARNINGS), null));
+            } else {
+                keepingIncidents.add(name);
+            }
+        }
+        return new Scenario.Case(
+                one.name(),
+                one.line(),
+                one.start(),
+                one.clusters(),
+                one.maintenance(),
+                one.onCall().withRouting(routes, one.onCall().zones()),
+                keepingIncidents,
+                one.timeline());
     }
 
     /** @throws CancellationException if the case has given way */
@@ -284,8 +323,12 @@ public final class ScenarioRunner {
                         .forEach(row -> all.addAll(row.target().receivers()));
             }
         }
+        if (routesToRota && List.of(rules, withoutExceptions, withoutSiteTables).contains(under)) {
+            all.add(DefaultRoute.ROTA);
+        }
         all.addAll(under.stepNames().keySet());
         all.addAll(one.pagerDuty());
+        all.addAll(onCall.defaultRoutes().keySet());
         all.removeAll(onCall.rotas().keySet());
         all.removeAll(onCall.people().keySet());
         onCall.people().values().forEach(contacts -> contacts.forEach(contact -> all.add(contact.receiver())));

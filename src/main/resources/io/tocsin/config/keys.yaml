@@ -11,8 +11,6 @@
 #   default    the value if none is set; the reference has it without a #, unless there is an example
 #   otherwise  the default in words, if there is none or a reader computes it
 #   example    the value in the reference
-#   initial    the value with "defaults: 2" or higher, which new installations have; for keys directly below a section of the top level.
-#              A further one would change running installations, so it needs a new number
 #   min, max   the range of a number or duration
 #   one_of     the allowed values
 #   pattern    a regular expression for the value, or for the names of a map
@@ -101,10 +99,7 @@ shared:
 
 configuration:
   defaults:
-    {type: number, default: 1, example: 4, min: 1, max: 4, skippable: true, reload: true, about: "which set of defaults
-     applies; 2 changes those of telemetry.record, oncall.calls_for, oncall.quiet_hours and
-     oncall.shift_notices; 3 also that of rules.zone, and those of follow_redirects and timeout of HTTP probes; with 4, as in a new
-     installation, critical alerts also go to oncall at once, and a row with nobody does not escalate"}
+    {type: number, example: 4, otherwise: none, min: 1, max: 4, skippable: true, reload: true, about: "has no effect, so remove it"}
 
   http:
     about: The API and the web UI.
@@ -191,8 +186,8 @@ configuration:
         {type: flag, default: true, about: "an edit of the rules on one member takes effect on all, through their database; see
          ./tocsin help guides/share-rules"}
       zone:
-        {type: zone, default: UTC, skippable: true, reload: true, about: "of the hours in rules, routing tables, rotas and maintenance
-         windows; with defaults: 3 or higher, the default is time_zone"}
+        {type: zone, default: UTC, example: UTC, otherwise: "time_zone, or else UTC", skippable: true, reload: true, about: "of the hours in
+         rules, routing tables, rotas and maintenance windows"}
       stuck_after:
         {type: duration, default: 10s, min: 1s, skippable: true, about: a rule that has not returned for this long is
          quarantined and its thread replaced}
@@ -202,7 +197,7 @@ configuration:
 
   time_zone:
     {type: zone, example: Europe/Vienna, otherwise: rules.zone, skippable: true, reload: true, about: "of times in commands and messages, and
-     with defaults: 3 or higher of all hours that name no zone, except the schedules of cron jobs;
+     of all hours that name no zone, except the schedules of cron jobs;
      in a message, that of the receiver, its person or its rota comes first"}
 
   holidays:
@@ -222,7 +217,8 @@ configuration:
       password: {secret: true, about: "PostgreSQL: the user's password"}
       tls:
         {one_of: [disable, prefer, require, verify-full], default: prefer, example: verify-full,
-         invalid: '"{value}" is not allowed{hint}', about: "PostgreSQL: encryption"}
+         invalid: '"{value}" is not allowed{hint}', about: "PostgreSQL: encryption; a new installation must set it for a
+         database on another host"}
       tls_root_cert:
         {type: pem, example: secrets/ca.pem, otherwise: those that Java trusts, field: rootCert,
          about: "PostgreSQL: authorities for verify-full"}
@@ -238,9 +234,10 @@ configuration:
   hazelcast:
     about: The members and the event bus. Vert.x applications that join receive every alert, see ./tocsin help api#event-bus.
     keys:
-      enabled: {type: flag, default: true, about: "false: a bus within this process only"}
+      enabled: {type: flag, default: true, about: "false: a bus within this process only, as a lone member has with accounts and
+        without key_file"}
       cluster_name: {default: tocsin, about: members with the same name join}
-      host: {default: 127.0.0.1, about: "address to bind; without key_file, any process that reaches it can join"}
+      host: {default: 127.0.0.1, about: "address to bind; one beyond loopback needs key_file"}
       key_file:
         {type: path, example: secrets/members.pem, about: "written by ./tocsin key create, the same on all members and
          applications. Only those who have it can join, and both ports are encrypted"}
@@ -292,7 +289,7 @@ configuration:
     keys:
       url: {type: url, secret: true, example: "https://hc.example.org/ping/…", required: write the URL to call, about: is called}
       every: {type: duration, default: 60s, min: 1s, example: 5m, about: interval}
-      needs_delivery: {type: flag, default: false, about: no heartbeat is sent while the attempts to page a critical alert have failed for 90 seconds}
+      needs_delivery: {type: flag, default: true, about: no heartbeat is sent while the attempts to page a critical alert have failed for 90 seconds}
 
   telemetry:
     about: What readings count as, how many there may be, and whether they are recorded.
@@ -300,7 +297,7 @@ configuration:
     keys:
       default_ttl: {type: duration, default: 60s, min: 1s, about: how long a message without a ttl of its own counts as fresh}
       record:
-        {type: flag, default: false, initial: true, field: enabled, about: "true: record telemetry for why-not --at, tune and
+        {type: flag, default: true, field: enabled, about: "true: record telemetry for why-not --at, tune and
          replay"}
       record_dir: {type: path, example: data/recordings, otherwise: recordings in --data DIR, field: folder, about: folder}
       record_file_mb: {type: number, default: 64, min: 1, max: 1024, field: fileMb, about: MiB of one file}
@@ -425,7 +422,7 @@ configuration:
           every: {type: duration, default: 10s, min: 1s, about: interval}
           timeout:
             {type: duration, min: 1ms, example: 2s, about: up to every,
-             otherwise: "2s; 10s with nagios, or with http and defaults: 3 or higher; every if shorter"}
+             otherwise: "2s; 10s with http or nagios; every if shorter"}
           labels:
             {type: map, example: {team: db}, pattern: '[a-zA-Z_]\w*', about: "of its alerts and its node, see ./tocsin help guides/labels",
              invalid: "is not a label name; allowed: letters, digits and _"}
@@ -509,17 +506,17 @@ configuration:
     keys:
       zone: {type: zone, example: Europe/Vienna, otherwise: rules.zone, about: of hand-overs and hours}
       calls_for:
-        {one_of: [info, warning, critical], default: info, initial: critical, about: "the lowest severity that calls, unless a
+        {one_of: [info, warning, critical], default: critical, about: "the lowest severity that calls, unless a
          contact method has \"if SEVERITY\""}
       quiet_hours:
-        {initial: "22:00-07:00", example: "22:00-07:00", otherwise: none, about: "warnings wait then, by the clock of each person;
+        {default: "22:00-07:00", about: "warnings wait then, by the clock of each person, unless it is none;
          not those about monitoring that has stopped, or without a known severity"}
       ack_for:
         {type: duration, min: 1m, max: 30d, example: 4h, otherwise: no limit, about: "how long an acknowledgement lasts unless it names a
          duration; then the escalation resumes"}
-      shift_notices: {type: flag, default: false, initial: true, about: whether people are told of their shifts and of changes to them}
+      shift_notices: {type: flag, default: true, about: whether people are told of their shifts and of changes to them}
       country_codes:
-        {list: true, example: ["+43", "+49"], otherwise: all, about: with which the numbers that people enter themselves may begin}
+        {list: true, example: ["+43", "+49"], otherwise: those of the numbers in use, about: with which the numbers that people enter themselves may begin}
       people:
         about: People, and how they are notified.
         entry: ann

@@ -108,14 +108,12 @@ class HolidaysTest {
     }
 
     @Test
-    void recordingKeepsDatesHoursAndDefaults() throws Exception {
-        OnCallSettings settings = load(HOLIDAY + "defaults: 4\n"
-                        + rota("{people: [eve], restrict: 'sat,holiday 08:00-12:00'}"))
+    void recordingKeepsDatesAndHours() throws Exception {
+        OnCallSettings settings = load(HOLIDAY + rota("{people: [eve], restrict: 'sat,holiday 08:00-12:00'}"))
                 .settings()
                 .onCall();
         OnCallSettings read = OnCallJson.read(OnCallJson.write(settings));
-        assertThat(List.of(read.holidays(), read.rotas(), read.defaults()))
-                .isEqualTo(List.of(settings.holidays(), settings.rotas(), 4));
+        assertThat(List.of(read.holidays(), read.rotas())).isEqualTo(List.of(settings.holidays(), settings.rotas()));
     }
 
     @ParameterizedTest

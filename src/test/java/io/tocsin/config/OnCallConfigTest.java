@@ -12,7 +12,6 @@ import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Hours;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.PersonSettings;
-import io.tocsin.platform.settings.ConfigReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -56,7 +55,6 @@ class OnCallConfigTest {
     @Test
     void nightOfSomebodyWhoNamesNoZoneIsInThatOfTheirReceiver() throws Exception {
         Path file = Files.writeString(folder.resolve("tocsin.yaml"), """
-                defaults: 4
                 time_zone: Europe/Vienna
                 receivers:
                   bob: {type: webhook, preset: ntfy, url: "https://h/bob", time_zone: America/New_York}
@@ -273,9 +271,9 @@ class OnCallConfigTest {
     }
 
     @Test
-    void withoutTheSettingsOfNewInstallationsEveryWayTakesEveryAlertAndOwnQuietHoursHoldBackAllWarnings()
-            throws Exception {
-        OnCallSettings onCall = load(PHONE + "oncall: {people: {ann: {}, eve: {quiet_hours: \"23:00-06:00\"}}}")
+    void withoutTheSettingsForAllEveryWayTakesEveryAlertAndOwnQuietHoursHoldBackAllWarnings() throws Exception {
+        OnCallSettings onCall = load(PHONE
+                        + "oncall: {calls_for: info, quiet_hours: none, shift_notices: false, people: {ann: {}, eve: {quiet_hours: \"23:00-06:00\"}}}")
                 .settings()
                 .onCall();
         assertThat(onCall.personSettings().get("ann").contacts()).hasSize(3).allMatch(one -> one.least() == null);
@@ -301,14 +299,12 @@ class OnCallConfigTest {
 
     @Test
     void settingsForAllApplyWhereAPersonSaysNothing() throws Exception {
-        Map<String, PersonSettings> people = load(PHONE + ConfigReference.initialSettings(Kinds.KEYS) + """
+        Map<String, PersonSettings> people =
+                load(PHONE + "oncall:\n" + """
                           people:
                             ann: {time_zone: Asia/Tokyo, ways: [sms if warning, call after 5m every 10m]}
                             eve: {quiet_hours: none, ways: [call if info], receivers: [ann-mail after 1m if critical]}
-                        """)
-                .settings()
-                .onCall()
-                .personSettings();
+                        """).settings().onCall().personSettings();
         assertThat(people.get("ann").contacts())
                 .extracting(Contact::least)
                 .containsExactly(Severity.WARNING, Severity.CRITICAL);

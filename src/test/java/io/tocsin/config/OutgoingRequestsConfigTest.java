@@ -95,7 +95,7 @@ class OutgoingRequestsConfigTest {
         assertThat(probe(container).headers()).containsEntry("authorization", Secret.of("Basic dXNlcjpwQHNz"));
 
         Path secret = Files.writeString(folder.resolve("url"), "http://user:p%40ss@n1/\n");
-        assertThat(probe(load(entry.formatted("http_file: " + secret), Map.of())))
+        assertThat(probe(load(entry.formatted("follow_redirects: false, http_file: " + secret), Map.of())))
                 .isEqualTo(new ProbeSettings.Http(URI.create("http://user:p%40ss@n1/"), 0, null));
     }
 

@@ -7,7 +7,6 @@ import io.tocsin.collect.probe.ProbeSettings;
 import io.tocsin.platform.settings.ConfigReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -17,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Any section can be appended to the shipped {@code config/tocsin.yaml}, which keeps the defaults of a new installation. */
+/** Any section can be appended to the shipped {@code config/tocsin.yaml}, and every site has the same defaults. */
 class ShippedFileTest {
     private static final Path SHIPPED = Path.of("config/tocsin.yaml");
 
@@ -30,14 +29,13 @@ class ShippedFileTest {
                 .hasSizeLessThanOrEqualTo(30)
                 .allMatch(line -> line.length() <= 80)
                 .filteredOn(line -> !line.isBlank() && !line.startsWith("#"))
-                .containsExactly("defaults: 4");
+                .isEmpty();
     }
 
     @Test
     void meansTheSameAsTheReferenceOfAllKeys() throws Exception {
         assertThat(appended("").settings())
-                .isEqualTo(load(ConfigReference.text(Kinds.KEYS), Map.of("TOCSIN__DEFAULTS", "4"))
-                        .settings());
+                .isEqualTo(load(ConfigReference.text(Kinds.KEYS), Map.of()).settings());
     }
 
     @Test
@@ -55,34 +53,31 @@ class ShippedFileTest {
                 .containsEntry("telemetry.record", "true");
     }
 
-    @Test
-    void variablesSelectAndOverrideTheDefaults() throws Exception {
-        assertThat(values(load("", Map.of("TOCSIN__DEFAULTS", "2", "TOCSIN__TELEMETRY__RECORD", "false"))))
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "2", "3", "4"})
+    void keyDefaultsHasNoEffectAndIsToldToGo(String number) throws Exception {
+        String site = "oncall: {people: {ann: {receivers: [log]}}}\nwatchdog: {url: 'https://h/ping'}\n";
+        LoadedConfig without = load(site, Map.of());
+        assertThat(without.warnings()).isEmpty();
+        assertThat(values(without))
                 .containsEntry("oncall.calls_for", "critical")
-                .containsEntry("telemetry.record", "false");
+                .containsEntry("oncall.quiet_hours", "22:00-07:00")
+                .containsEntry("oncall.shift_notices", "true")
+                .containsEntry("watchdog.needs_delivery", "true")
+                .containsEntry("telemetry.record", "true");
+
+        for (LoadedConfig with :
+                List.of(load(site + "defaults: " + number, Map.of()), load(site, Map.of("TOCSIN__DEFAULTS", number)))) {
+            assertThat(with.settings()).isEqualTo(without.settings());
+            assertThat(with.warnings()).singleElement().asString().contains("defaults", "has no effect", "remove it");
+        }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"time_zone: UTC", "defaults: 1"})
-    void fileOfAnEarlierInstallationKeepsItsBehaviour(String yaml) throws Exception {
-        assertThat(values(load(yaml, Map.of())))
-                .containsEntry("oncall.calls_for", "info")
-                .containsEntry("oncall.shift_notices", "false")
-                .containsEntry("telemetry.record", "false");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "2, , false, 2",
-        "2, follow_redirects: true, true, 2",
-        "3, , true, 10",
-        "3, follow_redirects: false, false, 10",
-        "3, status: 301, false, 10",
-        "3, every: 5s, true, 5"
-    })
-    void defaultsDecideHowAPageIsProbed(int defaults, String key, boolean follows, int seconds) throws Exception {
-        String yaml = "defaults: %d\ncollect: {probes: {p: {node: n, component: c, http: 'http://shop/', %s}}}"
-                .formatted(defaults, key == null ? "" : key);
+    @CsvSource({", true, 10", "follow_redirects: false, false, 10", "status: 301, false, 10", "every: 5s, true, 5"})
+    void pageIsProbedAsAVisitorSeesIt(String key, boolean follows, int seconds) throws Exception {
+        String yaml = "collect: {probes: {p: {node: n, component: c, http: 'http://shop/', %s}}}"
+                .formatted(key == null ? "" : key);
         ProbeSettings probe = load(yaml, Map.of()).settings().probes().get(0);
 
         assertThat(((ProbeSettings.Http) probe.target()).followRedirects()).isEqualTo(follows);
@@ -101,25 +96,7 @@ class ShippedFileTest {
         ConfigOrigin running =
                 load(ConfigReference.text(Kinds.KEYS), Map.of()).settings().origin();
         Files.writeString(running.file(), Files.readString(SHIPPED));
-        assertThat(running.reload().differences())
-                .extracting(ConfigDifference::key)
-                .containsExactly("defaults");
-    }
-
-    @Test
-    void replacedFileDoesNotChangeWhoIsCalledByARotaInVariables() throws Exception {
-        String shipped = Files.readString(SHIPPED);
-        Map<String, String> rota = Map.of("TOCSIN__ONCALL__ROTAS__ONCALL__PEOPLE", "log");
-        LoadedConfig upgraded = load(shipped, rota);
-        assertThat(upgraded.settings().onCall().rotas()).containsKey("oncall");
-        assertThat(upgraded.settings().onCall().defaults()).isEqualTo(3);
-        assertThat(upgraded.warnings()).singleElement().asString().contains("set TOCSIN__DEFAULTS=4");
-
-        Map<String, String> asked = new HashMap<>(rota);
-        asked.put("TOCSIN__DEFAULTS", "4");
-        assertThat(List.of(load(shipped, asked), appended("oncall: {rotas: {oncall: {people: [log]}}}"), appended("")))
-                .allMatch(one -> one.settings().onCall().pagesRotaAtOnce()
-                        && one.warnings().isEmpty());
+        assertThat(running.reload().differences()).isEmpty();
     }
 
     @Test

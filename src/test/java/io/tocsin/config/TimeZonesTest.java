@@ -38,28 +38,18 @@ class TimeZonesTest {
     }
 
     @Test
-    void newInstallationHasOneZone() throws Exception {
-        LoadedConfig loaded = load("defaults: 3\ntime_zone: Asia/Tokyo");
+    void allHoursFollowTheTimeZone() throws Exception {
+        LoadedConfig loaded = load("time_zone: Asia/Tokyo");
         assertThat(zonesOfFiles(loaded)).containsOnly(TOKYO);
         assertThat(loaded.warnings()).isEmpty();
     }
 
     @Test
     void explicitZoneOfTheRulesWins() throws Exception {
-        LoadedConfig loaded = load("defaults: 3\ntime_zone: Asia/Tokyo\nrules: {zone: Europe/Vienna}");
+        LoadedConfig loaded = load("time_zone: Asia/Tokyo\nrules: {zone: Europe/Vienna}");
         assertThat(zonesOfFiles(loaded)).containsOnly(ZoneId.of("Europe/Vienna"));
         assertThat(loaded.settings().report().zone()).isEqualTo(TOKYO);
         assertThat(loaded.warnings()).isEmpty();
-    }
-
-    @Test
-    void earlierDefaultsMoveNothingAndWarn() throws Exception {
-        LoadedConfig loaded = load("defaults: 2\ntime_zone: Asia/Tokyo");
-        assertThat(zonesOfFiles(loaded)).containsOnly(ZoneId.of("UTC"));
-        assertThat(loaded.warnings())
-                .singleElement()
-                .asString()
-                .contains("does not apply to maintenance.backup and oncall.rotas");
     }
 
     @Test
@@ -69,8 +59,7 @@ class TimeZonesTest {
 
     @Test
     void recordingKeepsTheZonesAndTheNightOfAReceiver() throws Exception {
-        OnCallSettings settings =
-                load("defaults: 3\ntime_zone: Asia/Tokyo").settings().onCall();
+        OnCallSettings settings = load("time_zone: Asia/Tokyo").settings().onCall();
         OnCallSettings recorded = OnCallJson.read(OnCallJson.write(settings));
         assertThat(recorded.zones().rules()).isEqualTo(TOKYO);
         assertThat(recorded.defaultRoutes()).containsKey("phone").isEqualTo(settings.defaultRoutes());

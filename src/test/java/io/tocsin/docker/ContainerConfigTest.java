@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
-import io.tocsin.config.Kinds;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Overrides;
 import io.tocsin.it.TestKey;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.pagerduty.PagerDutySettings;
-import io.tocsin.platform.settings.ConfigReference;
 import io.tocsin.store.StoreReader;
 import java.io.IOException;
 import java.io.Reader;
@@ -18,10 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,37 +120,6 @@ class ContainerConfigTest {
         int seconds = (int) probe.get("periodSeconds") * (int) probe.get("failureThreshold");
         assertThat(Files.readString(Path.of("src/package/tocsin.service")))
                 .contains("TimeoutStartSec=" + seconds / 60 + "min");
-    }
-
-    @Test
-    void imageChangesNoDefaultAndTheManifestsHaveTheSettingsOfNewInstallations() throws Exception {
-        Matcher edit = Pattern.compile("sed -i -E 's/(.+?)/(.+)/' config/tocsin.yaml")
-                .matcher(Files.readString(Dockerfile.FILE));
-        assertThat(edit.find()).isTrue();
-        String shipped = Files.readString(Path.of("config/tocsin.yaml"));
-        Path inImage = Files.writeString(
-                secrets.resolve("image.yaml"), shipped.replaceAll("(?m)" + edit.group(1), edit.group(2)));
-        assertThat(ConfigLoader.load(inImage, Map.of(), Map.of(), Overrides.NONE)
-                        .settings()
-                        .onCall())
-                .isEqualTo(ConfigLoader.load(null, Map.of(), Map.of(), Overrides.NONE)
-                        .settings()
-                        .onCall());
-
-        Map<String, Map<String, Object>> initial = new Yaml().load(ConfigReference.initialSettings(Kinds.KEYS));
-        assertThat(ConfigLoader.load(inImage, Map.of(), Map.of(), Overrides.NONE)
-                        .settings()
-                        .telemetry()
-                        .record()
-                        .enabled())
-                .isFalse();
-        initial.forEach((section, keys) -> keys.forEach((key, value) -> {
-            String variable = ("TOCSIN__" + section + "__" + key).toUpperCase(Locale.ROOT);
-            assertThat(Compose.read().services("tocsin-").values())
-                    .allSatisfy(member ->
-                            assertThat(Compose.environment(member)).containsEntry(variable, value.toString()));
-        }));
-        assertThat(new Yaml().<Map<String, Object>>load(podConfiguration())).containsAllEntriesOf(initial);
     }
 
     private LoadedConfig load(Map<String, String> variables) throws ConfigProblems {

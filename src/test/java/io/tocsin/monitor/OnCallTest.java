@@ -96,7 +96,7 @@ class OnCallTest extends SharedRulesFixture {
         assertThat(fixture.notifications)
                 .extracting(Notification::detail)
                 .containsOnly("No acknowledgment after 5 minutes; to oncall (ann)");
-        assertThat(planned()).containsExactly("ann-mail ESCALATED 630", "ann-phone ESCALATED 330");
+        assertThat(planned()).containsExactly("ann-mail ESCALATED 330", "ann-phone ESCALATED 330");
         fixture.useRecipients(onCall(bobFrom(600)));
         fixture.advance(930);
         assertThat(planned()).as("not ann").containsExactly("bob-phone ESCALATED 930");
@@ -147,7 +147,7 @@ class OnCallTest extends SharedRulesFixture {
     void handOverAndRestartNotifyNoOneByThemselves() {
         fixture.advance(330);
         planned();
-        // the mail to ann has gone out at 630, so nothing waits
+        // the mail to ann has gone out at 330, so nothing waits
         fixture.configure(onCall(bobFrom(640)), 700);
         fixture.advance(900);
         assertThat(planned()).isEmpty();
@@ -160,7 +160,7 @@ class OnCallTest extends SharedRulesFixture {
         assertThat(fixture.notifications)
                 .extracting(Notification::detail)
                 .containsOnly("No one is on call at level 1; to oncall (no one is on call), manager (ann)");
-        assertThat(planned()).containsExactly("ann-mail ESCALATED 630", "ann-phone ESCALATED 330");
+        assertThat(planned()).containsExactly("ann-mail ESCALATED 330", "ann-phone ESCALATED 330");
         fixture.configure(onCall(NOT_YET, MIDNIGHT_TO_MIDNIGHT), 400);
         assertThat(fixture.alert("memory_usage").level()).isEqualTo(2);
         assertThat(fixture.alert("memory_usage").nextEscalationAt()).isEqualTo(MonitorFixture.at(330 + 900));

@@ -210,7 +210,7 @@ final class AnswersStopTheirOwn implements Invariant {
             return null;
         }
         // the shipped escalation of the cause stands for that of a lost quorum, which calls the same people
-        boolean nextOfQuorum = step.to().equals(List.of(Manual.NEXT));
+        boolean nextOfQuorum = step.to().stream().allMatch(one -> Manual.rotaOfNext(one) != null);
         int ofCause = step.after() == 0 || nextOfQuorum ? 15 * Span.MINUTE : 0;
         int every = asCause ? Math.max(manual.longestInterval(alert, step, name, at), ofCause) : step.every();
         int first = nextOfQuorum && !manual.causes(alert, since).isEmpty() ? ofCause : step.after();

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Gives a night absences, a holiday with rows, windows and layers that name days, and mostly {@code defaults: 4}. */
+/** Gives a night absences, and a holiday with rows, windows and layers that name days. */
 final class DaysOff {
     private static final Span ALL_NIGHT = new Span(0, 0);
     private static final List<String> DAYS = List.of("mon-fri", "sat-sun", "holiday");
@@ -27,9 +27,6 @@ final class DaysOff {
         generator.addDays(night.installation());
         night.installation().rotas().forEach(generator::addAbsences);
         List<Row> rows = night.installation().rows();
-        if (generator.chance(70)) {
-            generator.events.add(new Event.NewDefaults(ALL_NIGHT));
-        }
         if (generator.chance(60)) {
             rows = rows.stream().map(DaysOff::withoutNever).toList();
         }

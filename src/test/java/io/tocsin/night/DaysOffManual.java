@@ -3,17 +3,14 @@ package io.tocsin.night;
 import java.util.List;
 import java.util.Map;
 
-/** The part of the {@link Manual} about absences, holidays and {@code defaults: 4}. Every night begins on a Monday. */
+/** The part of the {@link Manual} about absences, holidays and {@code nobody}. Every night begins on a Monday. */
 final class DaysOffManual {
-    final boolean newDefaults;
-
     private final Night night;
     private final boolean holiday;
     private final List<Event.Absence> absences;
 
     DaysOffManual(Night night) {
         this.night = night;
-        this.newDefaults = !night.all(Event.NewDefaults.class).isEmpty();
         this.holiday = !night.all(Event.Holiday.class).isEmpty();
         this.absences = night.all(Event.Absence.class);
     }
@@ -69,9 +66,8 @@ final class DaysOffManual {
 
     /** Whether some rows leave an alert to the default escalation. */
     boolean leaveToShippedSteps(List<Row> rows) {
-        boolean nobody = newDefaults
-                && !rows.isEmpty()
-                && rows.stream().allMatch(row -> row.receivers().isEmpty());
+        boolean nobody =
+                !rows.isEmpty() && rows.stream().allMatch(row -> row.receivers().isEmpty());
         return !nobody && rows.stream().allMatch(row -> row.steps() == null);
     }
 }

@@ -60,7 +60,8 @@ final class EndsAreTold implements Invariant {
             }
         }
         String phone = Installation.phone(person);
-        return Stream.concat(manual.night.installation().rotas().keySet().stream(), Stream.of(Manual.NEXT))
+        return manual.night.installation().rotas().keySet().stream()
+                .flatMap(rota -> Stream.of(rota, rota + "/next"))
                 .filter(rota -> manual.leadsTo(rota, phone, call.decidedAt())
                         || manual.leadsTo(rota, phone, call.decidedAt() - 1))
                 .anyMatch(rota -> due.stream().anyMatch(at -> at >= call.at() && !manual.leadsTo(rota, phone, at)));

@@ -82,9 +82,6 @@ sealed interface Event {
     /** A rota has a second layer for the days that a word names, with its people in the opposite order. */
     record SecondLayer(Span span, String rota, String days) implements Event {}
 
-    /** The configuration has {@code defaults: 4}. */
-    record NewDefaults(Span span) implements Event {}
-
     /** A person has a second contact method all night, which waits for some seconds. */
     record LaterCall(Span span, String person, int after) implements Event {}
 

@@ -27,6 +27,8 @@ final class Manual {
     /** The person after the one on call. */
     static final String NEXT = "oncall/next";
 
+    private static final String OF_NEXT = "/next";
+
     /** The alert about servers that die together, and how many it takes. */
     static final String OUTAGE = "nodes_down";
 
@@ -439,7 +441,8 @@ final class Manual {
             List<Row> rows = rows(labels, at);
             boolean asShipped = daysOff.leaveToShippedSteps(rows);
             for (Row row : rows) {
-                List<Row.Step> steps = asShipped ? shipped : row.steps() == null ? List.of() : row.steps();
+                List<Row.Step> steps =
+                        asShipped ? widened(shipped, row) : row.steps() == null ? List.of() : row.steps();
                 Span hours = row.hours() == null ? null : row.hours().latestBy(at);
                 routes.add(new Route(hours, row.receivers(), steps, asShipped, row.groupWait(), row.delay()));
             }
@@ -447,13 +450,35 @@ final class Manual {
                 routes.addAll(StepRules.routes(labels));
             }
             if (rows.isEmpty()) {
-                List<String> paged =
-                        daysOff.newDefaults ? List.of("slack", "pagerduty", "oncall") : List.of("slack", "pagerduty");
+                List<String> paged = List.of("slack", "pagerduty", "oncall");
                 List<String> receivers = critical ? paged : List.of("slack");
                 routes.add(new Route(null, receivers, shipped, true, Row.DEFAULT_GROUP_WAIT, 0));
             }
         }
         return routes;
+    }
+
+    /** Where the default steps call the next person of {@code oncall}, they also call that of each rota in the row. */
+    private List<Row.Step> widened(List<Row.Step> shipped, Row row) {
+        List<String> next = row.receivers().stream()
+                .filter(rotas::containsKey)
+                .map(rota -> rota + OF_NEXT)
+                .toList();
+        return shipped.stream()
+                .map(step -> step.to().contains(NEXT)
+                        ? new Row.Step(
+                                Stream.concat(step.to().stream(), next.stream())
+                                        .distinct()
+                                        .toList(),
+                                step.after(),
+                                step.every())
+                        : step)
+                .toList();
+    }
+
+    /** The rota whose next person a name is; null for any other name. */
+    static String rotaOfNext(String name) {
+        return name.endsWith(OF_NEXT) ? name.substring(0, name.length() - OF_NEXT.length()) : null;
     }
 
     /** The first row that matches within its hours, and the next if that one continues. */
@@ -475,13 +500,14 @@ final class Manual {
 
     /** Whether a name in a row stands for a receiver at a time. */
     boolean leadsTo(String name, String receiver, int at) {
-        if (name.equals(NEXT)) {
+        String widened = rotaOfNext(name);
+        if (widened != null) {
             // the person whose shift it is, is either on call or overridden
             String second = Installation.phone(
-                    rotas.get("oncall").get(at < night.installation().handover() ? 1 : 0));
+                    rotas.get(widened).get(at < night.installation().handover() ? 1 : 0));
             return transcript.escalatesToNextPerson
                     && receiver.equals(second)
-                    && !leadsTo("oncall", second, at)
+                    && !leadsTo(widened, second, at)
                     && !daysOff.isAway(Installation.person(second), at);
         }
         if (rotaOf(name).isEmpty() && daysOff.isAway(name, at)) {
@@ -501,12 +527,13 @@ final class Manual {
 
     /** Whether a name stands for someone all night. The next person does not while that person has overridden the shift, or one of the two is away or cannot be reached. */
     boolean isAlwaysStaffed(String name) {
-        return !name.equals(NEXT)
+        String rota = rotaOfNext(name);
+        return rota == null
                 || transcript.escalatesToNextPerson
-                        && rotas.get("oncall").stream().noneMatch(daysOff::isEverAway)
+                        && rotas.get(rota).stream().noneMatch(daysOff::isEverAway)
                         && transcript.refusals.stream()
-                                .noneMatch(one -> members("oncall").contains(Installation.person(one.receiver())))
-                        && takeovers.stream().noneMatch(shift -> shift.rota().equals("oncall"));
+                                .noneMatch(one -> members(rota).contains(Installation.person(one.receiver())))
+                        && takeovers.stream().noneMatch(shift -> shift.rota().equals(rota));
     }
 
     Optional<String> rotaOf(String person) {

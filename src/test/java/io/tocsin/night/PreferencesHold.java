@@ -128,8 +128,9 @@ final class PreferencesHold implements Invariant {
                     if (names.stream()
                             .anyMatch(name -> manual.leadsTo(name, Installation.phone(person), message.decidedAt())
                                     || manual.leadsTo(name, Installation.phone(person), message.decidedAt() - 1)
-                                    || name.equals(Manual.NEXT)
-                                            && manual.members("oncall").contains(person))) {
+                                    || Manual.rotaOfNext(name) != null
+                                            && manual.members(Manual.rotaOfNext(name))
+                                                    .contains(person))) {
                         return true;
                     }
                 }

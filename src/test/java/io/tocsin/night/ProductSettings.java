@@ -139,10 +139,6 @@ final class ProductSettings {
                 : Set.of(LocalDate.ofInstant(Span.BEGIN, ZoneOffset.UTC));
     }
 
-    private int defaults() {
-        return night.all(Event.NewDefaults.class).isEmpty() ? 1 : 4;
-    }
-
     /** The days of the second layer of a rota; none if it has only one. */
     private List<String> secondLayer(String rota) {
         return night.all(Event.SecondLayer.class).stream()
@@ -225,10 +221,7 @@ final class ProductSettings {
             rotas.put(name, new OnCallSettings.Rota(name, ZoneOffset.UTC, layers));
         });
         OnCall onCall = new OnCall(
-                Set.copyOf(receivers),
-                new OnCallSettings(Map.of(), people, rotas, entries)
-                        .withHolidays(holidays())
-                        .withDefaults(defaults()));
+                Set.copyOf(receivers), new OnCallSettings(Map.of(), people, rotas, entries).withHolidays(holidays()));
         onCall.replaceAbsences(absences);
         onCall.replace(takeovers, Span.BEGIN);
         onCall.replaceWays(stored);
@@ -267,9 +260,6 @@ final class ProductSettings {
         JsonObject keys = new JsonObject()
                 .put("oncall", new JsonObject().put("people", people).put("rotas", rotas))
                 .put("pagerduty", List.copyOf(installation.pagers()));
-        if (defaults() > 1) {
-            keys.put("defaults", defaults());
-        }
         holidays().forEach(date -> keys.put("holidays", List.of(date.toString())));
         if (!installation.quorum().isEmpty()) {
             keys.put("clusters", Map.of(Head.DEFAULT_CLUSTER, Map.of("nodes", installation.quorum())));

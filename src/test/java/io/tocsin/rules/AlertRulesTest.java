@@ -89,9 +89,11 @@ class AlertRulesTest {
         session.put("alert", ShippedRuleSession.alert("x", "n1", Severity.INFO, AlertState.FIRING, 0));
         assertThat(session.receivers()).containsExactly("log");
         session.put("alert", ShippedRuleSession.alert("x", "n1", Severity.WARNING, AlertState.FIRING, 0));
-        assertThat(session.receivers()).containsExactly("log", "slack");
+        assertThat(session.receivers()).containsExactly("alerts: critical_and_warnings", "log", "slack");
         session.put("alert", ShippedRuleSession.alert("x", "n1", Severity.CRITICAL, AlertState.ACKNOWLEDGED, 0));
-        assertThat(session.receivers()).containsExactly("log", "pagerduty", "slack");
+        assertThat(session.receivers())
+                .containsExactly(
+                        "alerts: critical", "alerts: critical_and_warnings", "log", "oncall", "pagerduty", "slack");
     }
 
     @Test

@@ -105,13 +105,29 @@ class EditedDefaultsTest {
     }
 
     @Test
+    void ruleThatNamesOncallFailsNoDefaultScenario() throws Exception {
+        texts.put("site/rota.drl", texts.get("routing/log.drl").replace("log\"", "oncall\""));
+        try (RuleSet rules = few()) {
+            assertThat(failed(new ScenarioRunner(rules), RULES.resolve(MEMORY + ScenarioFile.ENDING)))
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void receiverThatTheSiteLacksExcusesNoLostPage() throws Exception {
         edit("routing/pagerduty.drl", "Alert(state", "Alert(alertType != \"memory_usage\", state");
         try (RuleSet rules = few()) {
             CaseThreads threads = new CaseThreads(Duration.ofMinutes(1));
             Path memory = RULES.resolve(MEMORY + ScenarioFile.ENDING);
             assertThat(failed(new ScenarioRunner(rules, threads), memory)).isEmpty();
-            assertThat(failed(new ScenarioRunner(rules, threads, Set.of("slack"), Conversion::shipped), memory))
+            assertThat(failed(
+                            new ScenarioRunner(
+                                    rules,
+                                    threads,
+                                    () -> Set.of(
+                                            "slack", "oncall", "alerts: critical", "alerts: critical_and_warnings"),
+                                    Conversion::shipped),
+                            memory))
                     .isNotEmpty();
         }
     }

@@ -1,7 +1,6 @@
 description: the default routing, absences, holidays and silences with a rota
 cases:
-- name: with defaults 4 the rota is paged at once, and the levels keep their times
-  defaults: 4
+- name: the rota is paged at once, and the levels keep their times
   oncall:
     people: {ann: {receivers: [ann-phone]}, bob: {receivers: [bob-phone]}, manager: {receivers: [eve-phone]}}
     rotas: {oncall: {people: [ann, bob], from: 2026-01-05, handover: "mon 00:00"}}
@@ -12,8 +11,7 @@ cases:
   - {at: 4m59s, expect: {escalations: []}}
   - {at: 5m, expect: {escalations: [{level: 1}]}}
   - {at: 15m, expect: {escalations: [{level: 2}]}}
-- name: with defaults 4 a warning does not page the rota at once
-  defaults: 4
+- name: a warning does not page the rota at once
   oncall:
     people: {ann: {receivers: [ann-phone]}, bob: {receivers: [bob-phone]}, manager: {receivers: [eve-phone]}}
     rotas: {oncall: {people: [ann, bob], from: 2026-01-05, handover: "mon 00:00"}}
@@ -21,19 +19,7 @@ cases:
   - at: 0s
     send: {type: system_alert, alert_type: Lag, severity: warning, ttl: 9h}
     expect: {delivered: [{receiver: log}, {receiver: slack}]}
-- name: with defaults 3 the rota waits, and nobody escalates
-  defaults: 3
-  oncall:
-    people: {ann: {receivers: [ann-phone]}, bob: {receivers: [bob-phone]}, manager: {receivers: [eve-phone]}}
-    rotas: {oncall: {people: [ann, bob], from: 2026-01-05, handover: "mon 00:00"}}
-  timeline:
-  - at: 0s
-    send: {type: system_alert, node: n1, alert_type: Lag, severity: critical, labels: {team: db}, ttl: 9h}
-    expect: {delivered: [{receiver: log}, {receiver: slack}, {receiver: pagerduty}]}
-  - {at: 1m, routes: "labels,receivers\nteam=db,nobody"}
-  - {at: 5m, expect: {escalations: [{level: 1}]}}
-- name: with defaults 4 nobody does not escalate
-  defaults: 4
+- name: nobody does not escalate
   oncall:
     people: {ann: {receivers: [ann-phone]}, bob: {receivers: [bob-phone]}, manager: {receivers: [eve-phone]}}
     rotas: {oncall: {people: [ann, bob], from: 2026-01-05, handover: "mon 00:00"}}
@@ -41,7 +27,6 @@ cases:
   - {at: 0s, routes: "labels,receivers\nteam=db,nobody", send: {type: system_alert, node: n1, alert_type: Lag, severity: critical, labels: {team: db}, ttl: 9h}}
   - {at: 1h, expect: {escalations: [], delivered: [{receiver: log}]}}
 - name: a further row with a receiver keeps the default escalation
-  defaults: 4
   oncall:
     people: {ann: {receivers: [ann-phone]}, bob: {receivers: [bob-phone]}, manager: {receivers: [eve-phone]}}
     rotas: {oncall: {people: [ann, bob], from: 2026-01-05, handover: "mon 00:00"}}
@@ -132,3 +117,37 @@ cases:
   - {at: 2m, silence: {matchers: [team=db], for: 5m}, expect: {delivered: [{receiver: pagerduty, change: acknowledged}]}}
   - {at: 8m, expect: {escalations: []}}
   - {at: 9m, silence: {matchers: [team=db], for: 5m}, expect: {delivered: [{receiver: pagerduty, change: acknowledged}]}}
+- name: the default steps reach the second person of the rota that a row names, and the default rota too
+  oncall:
+    rotas:
+      oncall: {people: [ann, bob], from: 2026-01-05, handover: "mon 00:00"}
+      dba: {people: [cy, dee], from: 2026-01-05, handover: "mon 00:00"}
+      manager: {people: [eve]}
+  timeline:
+  - at: 0s
+    routes: "labels,receivers\nteam=dba,dba"
+    send: {type: system_alert, node: n1, alert_type: Lag, severity: critical, labels: {team: dba}, ttl: 9h}
+    expect: {delivered: [{receiver: log}, {receiver: cy}]}
+  - {at: 14m, expect: {escalations: [{level: 1, to: [oncall]}], delivered: [{receiver: log}, {receiver: cy}, {receiver: ann}]}}
+  - at: 15m
+    expect:
+      escalations: [{level: 2, to: [oncall, oncall/next, manager, dba/next]}]
+      delivered: [{receiver: log}, {receiver: cy}, {receiver: dee}, {receiver: ann}, {receiver: bob}, {receiver: eve}]
+  - {at: 16m, ack: {alert_type: Lag, node: n1, by: dee}}
+  - {at: 2h, expect: {escalations: []}}
+- name: the second person of a team is called at a site without the default rota
+  oncall: {rotas: {dba: {people: [cy, dee], from: 2026-01-05, handover: "mon 00:00"}}}
+  timeline:
+  - at: 0s
+    routes: "labels,receivers\nteam=dba,dba"
+    send: {type: system_alert, node: n1, alert_type: Lag, severity: critical, labels: {team: dba}, ttl: 9h}
+    expect: {delivered: [{receiver: log}, {receiver: cy}]}
+  - {at: 14m, expect: {delivered: [{receiver: log}, {receiver: cy}]}}
+  - {at: 15m, expect: {delivered: [{receiver: log}, {receiver: cy}, {receiver: dee}]}}
+- name: a row with steps of its own is not widened
+  oncall: {rotas: {dba: {people: [cy, dee], from: 2026-01-05, handover: "mon 00:00"}}}
+  timeline:
+  - at: 0s
+    routes: "labels,receivers,escalate\nteam=dba,dba,never"
+    send: {type: system_alert, node: n1, alert_type: Lag, severity: critical, labels: {team: dba}, ttl: 9h}
+  - {at: 2h, expect: {delivered: [{receiver: log}, {receiver: cy}]}}

@@ -22,7 +22,6 @@ import io.tocsin.cli.run.check.ReferenceCheck;
 import io.tocsin.cli.run.check.RotaCheck;
 import io.tocsin.cli.run.check.TestPageCheck;
 import io.tocsin.cli.run.check.VerticleCheck;
-import io.tocsin.cli.run.check.WatchdogCheck;
 import io.tocsin.config.ConfigPlace;
 import io.tocsin.config.ConfigProblem;
 import io.tocsin.config.ConfigProblems;
@@ -318,7 +317,6 @@ public final class CheckCommand extends Subcommand {
             try {
                 loaded = load.load();
                 warnings = loaded.warnings();
-                found.addAll(WatchdogCheck.found(loaded));
             } catch (ConfigProblems problems) {
                 problems.problems().forEach(problem -> found.add(found(problem, false)));
                 warnings = problems.warnings();

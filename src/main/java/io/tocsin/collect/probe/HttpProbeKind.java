@@ -18,9 +18,7 @@ import java.util.regex.Pattern;
 
 /** Probes that request a URL, and check the status and the body of the response. */
 public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
-    /** From this value of {@code defaults} on, a probe follows redirects and waits for a slow page, as a visitor does. */
-    private static final int LIKE_A_VISITOR = 3;
-
+    /** A probe waits for a slow page, as a visitor does. */
     private static final Duration VISITOR_TIMEOUT = Duration.ofSeconds(10);
 
     /** Creates the kind {@code http}. */
@@ -76,7 +74,7 @@ public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
         int status = entry.byDefault("status", 0).value("status");
         String body = entry.text("body");
         Map<String, Secret> headers = entry.value("headers");
-        boolean follows = entry.value("follow_redirects");
+        boolean follows = entry.byDefault("follow_redirects", entry.has("http")).value("follow_redirects");
         ProbeRequest request = request(entry);
         PageChecks checks = checks(entry);
         URI url = text == null ? null : ProbeSettings.Http.parse(text.reveal()).orElse(null);
@@ -147,13 +145,8 @@ public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
     }
 
     @Override
-    void setDefaults(ConfigSection entry, int defaults) {
-        entry.byDefault("follow_redirects", defaults >= LIKE_A_VISITOR && entry.has("http"));
-    }
-
-    @Override
-    Duration usualTimeout(int defaults) {
-        return defaults >= LIKE_A_VISITOR ? VISITOR_TIMEOUT : USUAL_TIMEOUT;
+    Duration usualTimeout() {
+        return VISITOR_TIMEOUT;
     }
 
     @Override

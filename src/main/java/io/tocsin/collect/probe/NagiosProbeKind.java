@@ -27,7 +27,7 @@ public final class NagiosProbeKind extends ProbeKind<ProbeSettings.Nagios> {
     }
 
     @Override
-    Duration usualTimeout(int defaults) {
+    Duration usualTimeout() {
         return PLUGIN_TIMEOUT;
     }
 }

@@ -77,11 +77,8 @@ public abstract class ProbeKind<T extends ProbeSettings.Target> {
      */
     abstract Probe probe(T target, Duration timeout, Vertx vertx, Connector connector);
 
-    /** Sets the defaults of its keys that depend on the top-level key {@code defaults}. It is called before {@link #read}. */
-    void setDefaults(ConfigSection entry, int defaults) {}
-
-    /** The default of the key {@code timeout} with a value of {@code defaults}, unless the interval is shorter. */
-    Duration usualTimeout(int defaults) {
+    /** The default of the key {@code timeout}, unless the interval is shorter. */
+    Duration usualTimeout() {
         return USUAL_TIMEOUT;
     }
 

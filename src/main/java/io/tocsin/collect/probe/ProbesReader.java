@@ -17,9 +17,8 @@ public final class ProbesReader {
      * Reads one probe. Mistakes are reported to the entry, and the result is of no use then.
      *
      * @param kinds in the order in which error messages name them
-     * @param defaults the value of the top-level key {@code defaults}
      */
-    public static ProbeSettings read(ConfigSection entry, List<ProbeKind<?>> kinds, int defaults) {
+    public static ProbeSettings read(ConfigSection entry, List<ProbeKind<?>> kinds) {
         List<ProbeKind<?>> chosen =
                 kinds.stream().filter(kind -> entry.has(kind.name())).toList();
         if (chosen.size() != 1) {
@@ -30,11 +29,10 @@ public final class ProbesReader {
         ProbeSettings.Target target = null;
         Duration usualTimeout = ProbeKind.USUAL_TIMEOUT;
         for (ProbeKind<?> kind : kinds) {
-            kind.setDefaults(entry, defaults);
             ProbeSettings.Target read = kind.read(entry);
             if (chosen.contains(kind)) {
                 target = read;
-                usualTimeout = kind.usualTimeout(defaults);
+                usualTimeout = kind.usualTimeout();
             }
         }
         return entry.with("target", target)

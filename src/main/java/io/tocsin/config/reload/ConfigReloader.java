@@ -14,8 +14,6 @@ import io.tocsin.config.reload.ReloadDecision.Objection;
 import io.tocsin.config.reload.ReloadDecision.Routing;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Text;
-import io.tocsin.oncall.DefaultRoute;
-import io.tocsin.oncall.Recipients;
 import io.tocsin.platform.files.FileErrors;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -28,7 +26,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -176,10 +173,7 @@ final class ConfigReloader extends Reloader {
 
     /** The names in the default routing rules that lead to no receiver under the settings in force. */
     Set<String> missingDefaultReceivers() {
-        Recipients recipients = target.receivers(inForce).recipients();
-        return DefaultRoute.NAMES.stream()
-                .filter(name -> recipients.ofDefaultRule(name).stream().noneMatch(recipients::knows))
-                .collect(Collectors.toSet());
+        return target.receivers(inForce).recipients().missingDefaultNames();
     }
 
     /** See {@link ConfigTarget#holdReceivers}. */

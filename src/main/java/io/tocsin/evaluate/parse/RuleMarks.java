@@ -9,10 +9,12 @@ import java.util.Map;
  * without complaint when it shares the rules.
  *
  * @param fallback whether the rows of tables of routes replace the rule's routes and escalations
+ * @param optional whether a site need not have the names to which the rule routes
  * @param link the meaning of the consequences that the rule concludes
  */
-public record RuleMarks(boolean fallback, CauseLink link) {
+public record RuleMarks(boolean fallback, boolean optional, CauseLink link) {
     public static final String FALLBACK = "fallback";
+    public static final String OPTIONAL = "optional";
     public static final String NOTIFY_AFFECTED = "notify_affected";
     public static final String INHIBITION = "inhibition";
     public static final String NOT_WITHIN_PROMETHEUS = "not_within_prometheus";
@@ -37,6 +39,7 @@ public record RuleMarks(boolean fallback, CauseLink link) {
         boolean likely = isSet(annotations, LIKELY);
         return new RuleMarks(
                 isSet(annotations, FALLBACK),
+                isSet(annotations, OPTIONAL),
                 new CauseLink(
                         likely || isSet(annotations, NOTIFY_AFFECTED),
                         !likely && isSet(annotations, INHIBITION),

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What the rows that apply to an alert conclude about it, and which conclusions of the shipped rules they replace.
@@ -100,6 +101,14 @@ public record RowRouting(Alert alert, List<RowTarget> targets, List<List<RowTarg
     /** Whether the shipped escalation counts: for some label set no row says how to escalate, or its steps reach no one. */
     public boolean keepsShippedEscalation(Predicate<String> reaches) {
         return sets.stream().anyMatch(set -> !escalate(set) || stepsReachNoOne(set, reaches));
+    }
+
+    /** The receivers, rotas and people of the rows that leave their escalation to the shipped rules. */
+    public Stream<String> withShippedSteps() {
+        return sets.stream()
+                .filter(set -> !escalate(set))
+                .flatMap(List::stream)
+                .flatMap(row -> row.receivers().stream());
     }
 
     private boolean stepsReachNoOne(List<RowTarget> targets, Predicate<String> reaches) {

@@ -12,23 +12,22 @@ import java.util.Set;
  *
  * @param zone that of hours without one of their own
  * @param holidays the dates that count as Sundays in hours
- * @param nobodyMeansNever whether an alert whose rows all say {@code nobody} is spared the default escalation
  */
-public record RowSettings(ZoneId zone, Set<LocalDate> holidays, boolean nobodyMeansNever) {
+public record RowSettings(ZoneId zone, Set<LocalDate> holidays) {
     /** Those of a configuration that names nothing but the zone. */
     public static RowSettings in(ZoneId zone) {
-        return new RowSettings(zone, Set.of(), false);
+        return new RowSettings(zone, Set.of());
     }
 
     /** Those of a configuration. The zone stays if it has none, as in a scenario. */
     public RowSettings under(OnCallSettings settings) {
-        return new RowSettings(settings.rulesZone(zone), settings.holidays(), settings.nobodyMeansNever());
+        return new RowSettings(settings.rulesZone(zone), settings.holidays());
     }
 
-    /** What the rows say that apply to one alert. */
+    /** What the rows say that apply to one alert. If all say {@code nobody}, the alert is spared the default escalation. */
     public List<RowTarget> targets(List<RouteRow> applying) {
-        boolean never = nobodyMeansNever
-                && applying.stream().allMatch(row -> row.target().receivers().isEmpty());
+        boolean never =
+                applying.stream().allMatch(row -> row.target().receivers().isEmpty());
         List<RowTarget> targets = new ArrayList<>(applying.size());
         applying.forEach(row -> targets.add(never ? row.target().withoutDefaultEscalation() : row.target()));
         return targets;

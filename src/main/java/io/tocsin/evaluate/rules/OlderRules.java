@@ -2,6 +2,7 @@ package io.tocsin.evaluate.rules;
 
 import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.parse.RuleMarks;
+import io.tocsin.evaluate.routes.DefaultNames;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Finding;
 import io.tocsin.model.RuleInfo;
@@ -62,6 +63,10 @@ public final class OlderRules {
             "warning and nobody answers for 15 minutes",
             "lost quorum goes straight to the top",
             "lost quorum and nobody answers for 5 minutes");
+
+    /** Before the rota and the key {@code alerts} had rules of their own, the rules for these receivers routed to them too. */
+    private static final Map<String, List<String>> CARRIED =
+            Map.of("slack", DefaultNames.FORMERLY_SLACK, "pagerduty", DefaultNames.FORMERLY_PAGERDUTY);
 
     /** The titles that the import from Alertmanager wrote without {@code @inhibition}. */
     private static final Pattern INHIBITION = Pattern.compile("inhibition \\d++ of Alertmanager");
@@ -133,6 +138,24 @@ public final class OlderRules {
         rules.forEach((name, rule) -> marks.put(name, RuleMarks.of(annotations(rule))));
         marks.values().removeIf(RuleMarks.NONE::equals);
         return marks;
+    }
+
+    /** The names that a route to one name stands for. They are more if its rule is a fallback from before {@code @optional}. */
+    public static List<String> routedBy(RuleMarks marks, String name) {
+        List<String> carried = marks.fallback() && !marks.optional() ? CARRIED.get(name) : null;
+        return carried == null ? List.of(name) : carried;
+    }
+
+    /** The two marks of a rule that say how it routes, which even a rule with errors has. */
+    static RuleMarks routingMarks(RuleInfo rule) {
+        Map<String, String> all = new HashMap<>(RuleAttributes.annotations(rule));
+        if (FALLBACKS.contains(rule.ref().name())) {
+            all.putIfAbsent(RuleMarks.FALLBACK, "");
+        }
+        return new RuleMarks(
+                RuleMarks.isSet(all, RuleMarks.FALLBACK),
+                RuleMarks.isSet(all, RuleMarks.OPTIONAL),
+                RuleMarks.NONE.link());
     }
 
     private Map<String, String> annotations(RuleInfo rule) {

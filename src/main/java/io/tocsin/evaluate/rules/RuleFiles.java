@@ -27,6 +27,7 @@ import io.tocsin.evaluate.tables.LimitTable;
 import io.tocsin.evaluate.tables.RaisedAlert;
 import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.model.RuleInfo;
+import io.tocsin.model.TimeOfDay;
 import io.tocsin.model.Trend;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -194,7 +195,7 @@ public final class RuleFiles {
     /** The receivers, runbooks, recovery actions, metrics and nodes that rules name. */
     public List<ExternalReference> references() {
         return Stream.of(
-                        enabled().flatMap(rule -> ExternalReference.of(rule).stream()),
+                        enabled().flatMap(RoutedNames::references),
                         tables.stream().flatMap(table -> table.references().stream()),
                         limits().stream()
                                 .flatMap(group -> group.rows().stream())
@@ -212,12 +213,29 @@ public final class RuleFiles {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The receivers that rules route alerts to, as far as they are written as text; sorted. */
+    /** The receivers that rules route alerts to, as far as they are written as text and are not optional; sorted. */
     public Set<String> routedReceivers() {
         return Stream.concat(
-                        enabled().flatMap(rule -> rule.right().receivers().stream()),
+                        enabled()
+                                .filter(rule -> !rule.right().receivers().isEmpty())
+                                .flatMap(RoutedNames::references)
+                                .filter(one -> one.kind() == ExternalReference.Kind.ROUTE
+                                        && !one.name().isEmpty())
+                                .map(ExternalReference::name),
                         routes().rows().stream().flatMap(row -> row.target().receivers().stream()))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The rules and rows that go by hours in {@code rules.zone}, each as file and line. */
+    public List<String> placesWithHours() {
+        return Stream.concat(
+                        enabled()
+                                .filter(rule -> rule.patterns().stream().anyMatch(one -> one.type() == TimeOfDay.class))
+                                .flatMap(RoutedNames::references),
+                        Stream.concat(routes.references().stream(), exceptions.references().stream()))
+                .filter(one -> one.kind() == ExternalReference.Kind.HOUR)
+                .map(one -> one.file() + ":" + one.line())
+                .toList();
     }
 
     /** The types of the alerts that rules and rows raise, as far as they are written as text. */

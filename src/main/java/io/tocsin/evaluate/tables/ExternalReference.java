@@ -22,6 +22,8 @@ public record ExternalReference(Kind kind, String name, String file, int line, i
     public enum Kind {
         /** The receiver of a route. */
         ROUTE,
+        /** A name in a route that the configuration need not have, such as the default rota. */
+        OPTIONAL_ROUTE,
         /** A receiver in a row of a table of routes. */
         ROW,
         /** A receiver of an escalation. */
@@ -40,8 +42,6 @@ public record ExternalReference(Kind kind, String name, String file, int line, i
         METRIC,
         /** The node of a row of exceptions, perhaps with wildcards. */
         NODE,
-        /** A row that says {@code nobody} and leaves {@code escalate} empty; it has no name. */
-        NOBODY,
         /** The word {@code holiday} in the hours of a row; it has no name. */
         HOLIDAY
     }

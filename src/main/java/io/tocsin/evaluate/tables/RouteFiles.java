@@ -209,7 +209,6 @@ public final class RouteFiles {
                         .containsAll(row.condition().severities()))
                 .toList();
         boolean critical = row.condition().severities().contains(Severity.CRITICAL);
-        boolean onlyInfo = !critical && !row.condition().severities().contains(Severity.WARNING);
         if (above.isEmpty()
                 && !row.continues()
                 && critical
@@ -219,19 +218,6 @@ public final class RouteFiles {
                             "its critical alerts would reach only the log, so they follow the shipped routing too",
                             "write nobody if that is meant")
                     .asWarning());
-        }
-        if (above.isEmpty()
-                && !row.continues()
-                && !onlyInfo
-                && target.receivers().isEmpty()
-                && target.escalation() == null) {
-            // whether its alerts escalate depends on the configuration
-            references.add(new ExternalReference(
-                    ExternalReference.Kind.NOBODY,
-                    "",
-                    row.rule().file(),
-                    row.rule().line(),
-                    1));
         }
         List<RouteRow> escalating = above.stream()
                 .filter(other -> other.target().escalation() != null

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.teams;
 
+import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.AffectedTeam;
@@ -344,8 +345,16 @@ public final class TeamUpdates {
             Alert sample = alerts.life(members.consequences.first()).alert();
             boolean cannotWait = (members.escalatesAtOnce || isDeserted(sample))
                     && !cause.tracking().escalatedTo().containsAll(first);
+            // the ladder of the cause calls no second person of this team
+            AlertConclusions concluded = session.concluded();
+            boolean widens = !first.isEmpty()
+                    && !concluded.nextOfRows(alert.id()).containsAll(concluded.nextOfRows(sample.id()));
             return !alert.acknowledged()
-                    && (begun || cannotWait || !ownLadder.containsAll(first) || !leadAlike(first, alert, sample));
+                    && (begun
+                            || cannotWait
+                            || widens
+                            || !ownLadder.containsAll(first)
+                            || !leadAlike(first, alert, sample));
         }
 
         /** Whether the default escalation stands in at once for a critical consequence, as none of its own people can be reached. */

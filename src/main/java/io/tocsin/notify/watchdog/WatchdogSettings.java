@@ -8,11 +8,6 @@ import java.time.Duration;
  *
  * @param url the address that receives the heartbeats; anyone who knows it could suppress the alarm, so it is a secret
  * @param every the interval, 1 s or more
- * @param needsDelivery whether the heartbeats stop while the attempts to page a critical alert fail; false by default
+ * @param needsDelivery whether the heartbeats stop while the attempts to page a critical alert fail; true by default
  */
-public record WatchdogSettings(Secret url, Duration every, boolean needsDelivery) {
-    /** A watchdog that goes on whether pages arrive or not. */
-    public WatchdogSettings(Secret url, Duration every) {
-        this(url, every, false);
-    }
-}
+public record WatchdogSettings(Secret url, Duration every, boolean needsDelivery) {}

@@ -58,7 +58,6 @@ public final class OnCallJson {
                                 .put("warnings", route.warnings())));
         return new JsonObject()
                 .put("holidays", write(settings.holidays()))
-                .put("defaults", settings.defaults())
                 .put("ack_for_ms", ackForMs(settings))
                 .put("default_routes", routes)
                 .put("zones", settings.zones() == null ? null : write(settings.zones()))
@@ -238,7 +237,6 @@ public final class OnCallJson {
         Long ackForMs = json.getLong("ack_for_ms");
         return new OnCallSettings(routedLike, people, rotas, personSettings)
                 .withHolidays(dates(json.getJsonArray("holidays")))
-                .withDefaults(json.getInteger("defaults", 1))
                 .withAckFor(ackForMs == null ? null : Duration.ofMillis(ackForMs))
                 .withRouting(
                         defaultRoutes(json.getJsonObject("default_routes", new JsonObject())),

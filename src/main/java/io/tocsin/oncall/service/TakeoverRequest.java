@@ -119,7 +119,7 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
         }
     }
 
-    /** Unless {@code time_zone} governs all hours, a time of day alone is one of the rota's zone, in which its hand-overs are written too. */
+    /** Without {@code time_zone}, a time of day alone is one of the rota's zone, in which its hand-overs are written too. */
     private TimeParser parser(Object time, String rota) {
         boolean unified = settings.zones() != null && settings.zones().unified();
         return !unified && TimeParser.isTimeOfDay(time.toString())

@@ -4,7 +4,6 @@ import static io.tocsin.platform.settings.Key.Attribute.ABOUT;
 import static io.tocsin.platform.settings.Key.Attribute.DEFAULT;
 import static io.tocsin.platform.settings.Key.Attribute.ENTRY;
 import static io.tocsin.platform.settings.Key.Attribute.EXAMPLE;
-import static io.tocsin.platform.settings.Key.Attribute.INITIAL;
 import static io.tocsin.platform.settings.Key.Attribute.OTHERWISE;
 import static io.tocsin.platform.settings.Key.Attribute.RELOAD;
 
@@ -86,8 +85,7 @@ public final class ConfigPage {
     }
 
     private void rows(Key key, String name) {
-        String example = key.has(INITIAL) ? "" : code(key, EXAMPLE);
-        List<String> cells = List.of("`" + name + "`", meaning(key), byDefault(key), example);
+        List<String> cells = List.of("`" + name + "`", meaning(key), byDefault(key), code(key, EXAMPLE));
         cells.forEach(cell -> body.append("| ").append(cell.replace("|", "\\|")).append(cell.isEmpty() ? "" : " "));
         body.append("|\n");
         // a list of entries shows their keys in its example
@@ -101,11 +99,7 @@ public final class ConfigPage {
     }
 
     private static String byDefault(Key key) {
-        String usual = key.has(OTHERWISE) ? prose(key.get(OTHERWISE)) : code(key, DEFAULT);
-        return key.has(INITIAL)
-                ? "%s, or %s with `%s: %d` or higher"
-                        .formatted(usual, code(key, INITIAL), InitialValues.KEY, InitialValues.FIRST_LEVEL)
-                : usual;
+        return key.has(OTHERWISE) ? prose(key.get(OTHERWISE)) : code(key, DEFAULT);
     }
 
     private static String code(Key key, Key.Attribute attribute) {

@@ -4,7 +4,6 @@ import static io.tocsin.platform.settings.Key.Attribute.ABOUT;
 import static io.tocsin.platform.settings.Key.Attribute.DEFAULT;
 import static io.tocsin.platform.settings.Key.Attribute.ENTRY;
 import static io.tocsin.platform.settings.Key.Attribute.EXAMPLE;
-import static io.tocsin.platform.settings.Key.Attribute.INITIAL;
 import static io.tocsin.platform.settings.Key.Attribute.REQUIRED;
 
 import java.util.ArrayList;
@@ -49,19 +48,6 @@ public final class ConfigReference {
         return reference.out.toString();
     }
 
-    /** The sections with the keys that a new installation sets to something else than their default, as YAML. */
-    public static String initialSettings(Key root) {
-        StringBuilder text = new StringBuilder();
-        root.documented().forEach(section -> {
-            String keys = section.documented()
-                    .filter(key -> key.has(INITIAL))
-                    .map(key -> "  " + key.name() + ": " + flow(key.attributes().get(INITIAL)) + "\n")
-                    .collect(Collectors.joining());
-            text.append(keys.isEmpty() ? "" : section.name() + ":\n" + keys);
-        });
-        return text.toString();
-    }
-
     /** @param indent the beginning of its lines, with a # within what is commented out */
     private void key(Key key, String indent, String path) {
         boolean live = !indent.contains("#");
@@ -69,8 +55,8 @@ public final class ConfigReference {
             out.append('\n');
         }
         if (key.keys().isEmpty() || key.has(EXAMPLE)) {
-            YamlNode value = key.attributes().get(key.has(INITIAL) ? INITIAL : key.has(EXAMPLE) ? EXAMPLE : DEFAULT);
-            boolean set = !live || key.has(INITIAL) || key.has(DEFAULT) && !key.has(EXAMPLE);
+            YamlNode value = key.attributes().get(key.has(EXAMPLE) ? EXAMPLE : DEFAULT);
+            boolean set = !live || key.has(DEFAULT) && !key.has(EXAMPLE);
             // a map has a variable for each of its names
             String below = value instanceof YamlNode.Mapping map
                     ? "." + map.entries().keySet().iterator().next().replaceFirst("^\\d.*", "name")

@@ -38,7 +38,6 @@ public record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, 
         DEFAULT,
         OTHERWISE,
         EXAMPLE,
-        INITIAL,
         MIN,
         MAX,
         ONE_OF,
@@ -182,9 +181,7 @@ public record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, 
         List<String> parts = meaning();
         if (has(Attribute.OTHERWISE)) {
             parts.add("default: " + get(Attribute.OTHERWISE));
-        } else if ((has(Attribute.EXAMPLE) || has(Attribute.INITIAL))
-                && has(Attribute.DEFAULT)
-                && !"".equals(get(Attribute.DEFAULT))) {
+        } else if (has(Attribute.EXAMPLE) && has(Attribute.DEFAULT) && !"".equals(get(Attribute.DEFAULT))) {
             parts.add("default: " + ConfigReference.flow(attributes.get(Attribute.DEFAULT)));
         }
         String all = String.join("; ", parts);

@@ -8,7 +8,6 @@
  *   <li>{@link Key} is the declaration of a key, and {@link KindKeys} adds the keys that kinds declare.
  *   <li>{@link ValueType} lists the types of values, and {@link ValueReader} reads one.
  *   <li>{@link ConfigVariables} finds environment variables in the file.
- *   <li>{@link InitialValues} adds the defaults of a new installation.
  *   <li>{@link ConfigReference} writes all keys as YAML, {@link ConfigPage} as a page of the manual, and {@link ConfigSchema} as
  *       a schema.
  * </ul>

@@ -19,7 +19,7 @@ keys:
      about: "with http: by the name of a metric, the JSON pointer to its number in the response",
      invalid: "is not the name of a metric; allowed: up to 100 letters, digits and _, as in {orders_waiting: /queue/depth}"}
   follow_redirects:
-    {type: flag, example: true, otherwise: "false, or true with defaults: 3 or higher", about: "with http: unless status is a 3xx"}
+    {type: flag, example: false, otherwise: "true", about: "with http: unless status is a 3xx"}
   lands_on:
     {list: or_one, example: www.example.org, otherwise: any host, pattern: '[\w.-]{1,253}|[\p{XDigit}.]*:[\p{XDigit}.]*:[\p{XDigit}:.]*(%[\w.-]+)?',
      about: "with http: the host on which the page is expected after its redirects, or a list; another one raises a warning",

@@ -99,16 +99,16 @@ class RouteCommandTest {
     }
 
     @Test
-    void pageToTheRotaIsExplainedByTheDefaultsAndNotByPagerDuty() throws IOException {
+    void pageToTheRotaIsExplainedByItsOwnRule() throws IOException {
+        Files.copy(Path.of("rules/routing/oncall_rota.drl"), project.resolve("rules/routing/oncall_rota.drl"));
         Files.copy(Path.of("rules/routing/pagerduty.drl"), project.resolve("rules/routing/pagerduty.drl"));
         Files.writeString(project.resolve("tocsin.yaml"), """
-                defaults: 4
                 receivers: {ann: {type: log}, pagerduty: {type: log}}
                 oncall: {rotas: {oncall: {people: [ann]}}}
                 """);
 
         assertThat(lines("severity=critical"))
-                .contains("oncall (ann) | ann | defaults: 4 sends critical alerts to oncall")
+                .anyMatch(line -> line.startsWith("oncall (ann) | ann |") && line.endsWith("routing/oncall_rota.drl:8"))
                 .anyMatch(line -> line.startsWith("pagerduty |") && line.endsWith("routing/pagerduty.drl:11"));
     }
 
@@ -333,10 +333,9 @@ class RouteCommandTest {
 
     @Test
     void receiverWithAlertsIsNamedInPlaceOfTheDefaultsAndGivesWayToRows() throws IOException {
-        Files.copy(Path.of("rules/routing/pagerduty.drl"), project.resolve("rules/routing/pagerduty.drl"));
+        Files.copy(Path.of("rules/routing/receiver_alerts.drl"), project.resolve("rules/routing/receiver_alerts.drl"));
         Files.writeString(project.resolve("rules/routing/teams.csv"), "labels,receivers\nenv=test,slack\n");
         Files.writeString(project.resolve("tocsin.yaml"), """
-                defaults: 3
                 time_zone: Asia/Tokyo
                 oncall: {quiet_hours: "23:00-08:00"}
                 receivers:

@@ -338,7 +338,7 @@ class AddHostsTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
     void fileKeepsItsEncodingItsPermissionsAndItsLink(String encoding) throws IOException {
-        String before = "\ufeff# Müller\r\ndefaults: 3\r\n";
+        String before = "\ufeff# Müller\r\ntime_zone: UTC\r\n";
         Path real = Files.writeString(site.home.resolve("real.yaml"), before, Charset.forName(encoding));
         Files.setPosixFilePermissions(real, PosixFilePermissions.fromString("rw-r-----"));
         Files.delete(site.file);

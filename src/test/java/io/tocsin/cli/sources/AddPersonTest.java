@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code add --person} and {@code remove --person}. It is Friday, 2 January 2026, 03:04 UTC. */
 @Slow
 class AddPersonTest {
-    private static final String NEW = "defaults: 4\ntime_zone: Europe/Vienna\n";
+    private static final String NEW = "time_zone: Europe/Vienna\n";
 
     private final int port = FreePorts.free();
     private SmallSite site;
@@ -316,23 +316,11 @@ class AddPersonTest {
         assertThat(run("remove --person ann", 0)).contains("warning: without ann", "only after 15 minutes");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", "defaults: 2\n", "defaults: 3\n"})
-    void olderDefaultsTakeNoPhoneOverEvenIfAChatHearsAtOnce(String defaults) throws IOException {
-        site.config(defaults + "receivers:\n" + phone("ann", ", alerts: critical") + "  slack: {url: \"" + topic("chat")
-                + "\"}\n");
-        assertThat(refusedToAdd("ann"))
-                .contains(
-                        "would reach a person only after 5 minutes, instead of ann-phone at once",
-                        "Write defaults: 4 in tocsin.yaml");
-        assertThat(add("bob")).contains("it goes to bob (bob-phone) after 5 minutes", "Write defaults: 4");
-    }
-
     @Test
     void rulesWithoutTheDefaultRouteTakeNoPhoneOver() throws IOException {
-        Files.delete(site.rules.resolve("routing/pagerduty.drl"));
+        Files.delete(site.rules.resolve("routing/oncall_rota.drl"));
         site.config(NEW + "receivers:\n" + phone("ann", ", alerts: critical_and_warnings"));
-        assertThat(refusedToAdd("ann")).contains("only after 5 minutes", "routing/pagerduty.drl");
+        assertThat(refusedToAdd("ann")).contains("only after 5 minutes", "routing/oncall_rota.drl");
     }
 
     @ParameterizedTest

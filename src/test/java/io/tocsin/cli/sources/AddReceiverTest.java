@@ -145,7 +145,7 @@ class AddReceiverTest {
 
     @Test
     void receiverThatNothingWouldReachIsRefused() throws IOException {
-        Files.delete(site.rules.resolve("routing/slack.drl"));
+        Files.delete(site.rules.resolve("routing/receiver_alerts.drl"));
         assertThat(run("add ntfy " + url, "", 1).err()).contains("would route no critical alert to ntfy");
         assertThat(site.config()).isEqualTo(START);
     }

@@ -63,6 +63,8 @@ class OlderRulesTest {
         RuleFiles files = new RuleFiles(released(release));
         Map<String, RuleMarks> expected = new TreeMap<>(TODAY.marks());
         expected.keySet().removeIf(name -> !name.equals(DISK) && !files.rules().containsKey(name));
+        // Without that mark, their rules for Slack and PagerDuty also route to the rota and by the key alerts.
+        expected.replaceAll((name, marks) -> new RuleMarks(marks.fallback(), false, marks.link()));
         // No release had this rule's wait in Java, so there is none to supply.
         expected.replace(
                 "a replica without its primary is a consequence of the primary being down",
@@ -137,7 +139,7 @@ class OlderRulesTest {
                 .replace("@not_within_prometheus", "@not_within_prometheus(false)");
         Map<String, String> texts = Map.of("routing/pagerduty.drl", pager, "cause/node_failure.drl", node);
 
-        assertThat(new RuleFiles(texts).marks()).doesNotContainKey(PAGER);
+        assertThat(new RuleFiles(texts).marks().get(PAGER).fallback()).isFalse();
         assertThat(link(texts, NODE)).isEqualTo(new CauseLink(true, false, false, false, null, false));
     }
 }

@@ -47,13 +47,12 @@ class AbsencesTest {
     private void start(boolean notices) throws Exception {
         Path rules = Files.createDirectories(folder.resolve("rules"));
         Files.writeString(
-                rules.resolve("pagerduty.drl"), Files.readString(Path.of("rules/routing/pagerduty.drl")) + """
+                rules.resolve("oncall_rota.drl"), Files.readString(Path.of("rules/routing/oncall_rota.drl")) + """
                 rule "a component is unhealthy" when $c : ComponentHealth(status == HealthStatus.UNHEALTHY)
                 then insertLogical(Finding.of("component", $c).critical($c.component() + " is unhealthy")); end
                 """);
         Path file =
                 Files.writeString(folder.resolve("tocsin.yaml"), twilio.config(url) + """
-                defaults: 4
                 time_zone: Europe/Vienna
                 telemetry: {default_ttl: 24h, record: false}
                 collect: {host: {enabled: false}, checkins: {dump: {cron: "0 3 * * *"}, poll: {cron: "*/10 * * * *"}}}

@@ -177,7 +177,7 @@ class NightOnCallTest {
 
         // 07:00: the warning still stands
         clock.advance(Duration.between(clock.instant(), Instant.parse("2026-03-03T06:00:00Z")));
-        awaitHistory(warning, "ann/push fired sent", "ann/sms fired pending", "ann/call fired pending");
+        awaitHistory(warning, "ann/push fired sent", "ann/sms fired pending");
         assertThat(phone.last().encode()).contains("cache is degraded");
         assertThat(twilio.calls()).hasSize(1);
         assertThat(twilio.messages()).hasSize(1);

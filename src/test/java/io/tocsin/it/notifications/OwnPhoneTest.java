@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** An installation with a time zone and a phone, but without people. It is 18:00 UTC, which is 03:00 in Tokyo. */
 class OwnPhoneTest {
     private static final String CONFIG = """
-            defaults: 3
             time_zone: %s
             receivers:
               phone: {type: webhook, preset: ntfy, alerts: %s, url: "http://127.0.0.1:%d/topic"}
@@ -47,7 +46,11 @@ class OwnPhoneTest {
 
     private void start(String zone, String alerts) throws IOException {
         Path rules = EditedRules.only(
-                        folder.resolve("rules"), "threshold/external", "routing/slack", "routing/pagerduty")
+                        folder.resolve("rules"),
+                        "threshold/external",
+                        "routing/slack",
+                        "routing/pagerduty",
+                        "routing/receiver_alerts")
                 .folder();
         Files.writeString(
                 rules.resolve("routing/shop.csv"),

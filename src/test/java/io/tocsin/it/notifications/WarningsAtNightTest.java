@@ -7,12 +7,10 @@ import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
 import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
-import io.tocsin.config.Kinds;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakeTwilio;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.platform.clock.ManualClock;
-import io.tocsin.platform.settings.ConfigReference;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -129,8 +127,8 @@ class WarningsAtNightTest {
     }
 
     @Test
-    void inANewInstallationWarningsNeverCallAndOnlyThoseOfUnknownImpactComeAtNight() throws Exception {
-        start(ConfigReference.initialSettings(Kinds.KEYS), "ways: [sms, call after 5m]");
+    void warningsNeverCallAndOnlyThoseOfUnknownImpactComeAtNight() throws Exception {
+        start("oncall:\n", "ways: [sms, call after 5m]");
         post("cert", "warning", "prom:9090");
         post("down", "critical", "prom:9090");
         post("odd", "sev-high", "prom:9090");
@@ -145,22 +143,24 @@ class WarningsAtNightTest {
 
         // a monitoring system is known as one after a restart too
         tocsin.close();
-        start(ConfigReference.initialSettings(Kinds.KEYS), "ways: [sms, call after 5m]");
+        start("oncall:\n", "ways: [sms, call after 5m]");
         assertThat(planned("n1")).containsExactly("ann/sms at " + MORNING);
         assertThat(planned("beating:9090")).containsExactly("ann/sms now");
         assertThat(planned("prom:9090")).containsExactly("ann/sms now");
     }
 
     @Test
-    void afterAnUpgradeOwnQuietHoursHoldBackEveryWarningAndThenItCalls() throws Exception {
-        start("oncall:\n", "ways: [sms, call after 5m], quiet_hours: \"22:00-07:00\"");
+    void withoutTheHoursForAllOwnQuietHoursHoldBackEveryWarning() throws Exception {
+        start(
+                "oncall:\n  calls_for: info\n  quiet_hours: none\n",
+                "ways: [sms, call after 5m], quiet_hours: \"22:00-07:00\"");
         post("bare", null, "prom:9090");
         assertThat(planned("bare")).containsExactly("ann/call at " + MORNING.plusSeconds(300), "ann/sms at " + MORNING);
     }
 
     @Test
     void choiceKeepsTheSettingsForAllUnlessItSaysOtherwise() throws Exception {
-        start(ConfigReference.initialSettings(Kinds.KEYS) + "  country_codes: [\"+43\"]\n", "ways: [sms]");
+        start("oncall:\n  country_codes: [\"+43\"]\n", "ways: [sms]");
         JsonObject shown = http.post(ANN + "/ways", JsonObject.of("ways", JsonArray.of("sms", "call")))
                 .json();
         assertThat(shown.getString("quiet_hours")).isEqualTo("22:00-07:00");

@@ -67,7 +67,8 @@ class ReleasedRecordingsTest {
 
         Instant end = Instant.parse(then.getJsonObject("past").getString("end"));
         ManualClock anHourLater = new ManualClock(end.plus(Duration.ofHours(1)));
-        try (LocalAppliance tocsin = new LocalAppliance(folder, rules).withClock(anHourLater)) {
+        try (LocalAppliance tocsin =
+                new LocalAppliance(folder, rules).set("telemetry.record=false").withClock(anHourLater)) {
             for (Path file : RecordingFolder.files(released.resolve("recordings"))) {
                 copy(file, tocsin.data().resolve("recordings").resolve(file.getFileName()));
             }

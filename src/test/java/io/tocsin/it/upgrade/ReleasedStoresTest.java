@@ -74,6 +74,30 @@ class ReleasedStoresTest {
     }
 
     @Test
+    void onlyTheFirstStartNamesTheHoursThatHaveMovedToTheTimeZone() throws IOException {
+        String notice =
+                "the hours of maintenance.backup, oncall.rotas.oncall and routing/day.csv:2 are now in Asia/Tokyo";
+        prepare(Releases.PREVIOUS, "sqlite");
+        unpack(Releases.PREVIOUS, "");
+        Files.writeString(folder.resolve("rules/routing/day.csv"), """
+                labels,hours,zone,receivers,escalate
+                team=db,09:00-17:00,,pagerduty,never
+                team=web,09:00-17:00,Europe/Vienna,pagerduty,never
+                """);
+        tocsin.config(Files.readString(folder.resolve("tocsin.yaml")) + """
+                time_zone: Asia/Tokyo
+                maintenance:
+                  backup: {from: "02:00", until: "03:00", matchers: [node=n1]}
+                  patch: {from: "02:00", until: "03:00", zone: UTC, matchers: [node=n2]}
+                """);
+
+        tocsin.start().stop();
+        tocsin.start();
+
+        assertThat(tocsin.output()).containsOnlyOnce(notice);
+    }
+
+    @Test
     void dataFolderOfThePreviousReleaseOpens() throws IOException {
         dataFolderOpens(Releases.PREVIOUS);
     }
@@ -225,6 +249,9 @@ class ReleasedStoresTest {
         } else if (path.equals("alerts/" + id("queue-1") + "/history")) {
             // the one for PagerDuty was waiting, and is being sent
             then.remove("notifications");
+        } else if (then.containsKey("default_quiet_hours")) {
+            // these come from the configuration, which sets none
+            then.put("default_quiet_hours", "22:00-07:00");
         }
         assertContains(then, now, path);
     }

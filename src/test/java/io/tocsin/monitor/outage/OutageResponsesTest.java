@@ -577,11 +577,10 @@ class OutageResponsesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, '', false", "4, '', false", "4, '', true", "1, '*,oncall,oncall every 5m', false"})
-    void onlyServersThatAreStillDownEscalate(int defaults, String generalRow, boolean restart) throws Exception {
+    @CsvSource({"'', false", "'', true", "'*,oncall,oncall every 5m', false"})
+    void onlyServersThatAreStillDownEscalate(String generalRow, boolean restart) throws Exception {
         site = new Site(
                 SharedRulesFixture.shipped(), "node,receivers,escalate\ns00*,web-chat,never\n" + generalRow + "\n");
-        site.defaults = defaults;
         site.add(1, 40, SCRAPED, any -> "");
         site.run(150);
         site.kill(servers(10, 10));

@@ -84,7 +84,6 @@ class OutageTeamsTest {
     @ValueSource(strings = {"s00*,nobody\n", "s00*,nobody\n*,oncall\n"})
     void serversThatGoToNobodyDoNotEscalateWithTheDefaultsOfANewInstallation(String rows) throws Exception {
         open("node,receivers\n" + rows);
-        site.defaults = 4;
         site.add(1, 40, SCRAPED, any -> "");
         die(servers(1, 6), 500);
         assertThat(site.problems()).isNotEmpty();

@@ -99,7 +99,6 @@ final class Site implements AutoCloseable {
     private final ClusterSimulator simulator;
     Topology topology;
     List<TransientNodeSettings> transientNodes = List.of();
-    int defaults = 1;
     int second;
     private final String table;
 
@@ -128,7 +127,7 @@ final class Site implements AutoCloseable {
                     List.of(person), LocalDateTime.of(2025, 1, 6, 9, 0), Duration.ofDays(7), false, List.of());
             rotas.put(rota, new Rota(rota, ZoneOffset.UTC, List.of(always)));
         });
-        return new Recipients(receivers, new OnCallSettings(Map.of(), people, rotas).withDefaults(defaults), List.of());
+        return new Recipients(receivers, new OnCallSettings(Map.of(), people, rotas), List.of());
     }
 
     /** The names from {@code s001} on, both ends included. */

@@ -220,7 +220,8 @@ class WatchdogVerticleTest {
     }
 
     private WatchdogSettings settings(Duration every) {
-        return new WatchdogSettings(Secret.of("http://127.0.0.1:" + outside.actualPort() + "/ping/SECRETMARK"), every);
+        return new WatchdogSettings(
+                Secret.of("http://127.0.0.1:" + outside.actualPort() + "/ping/SECRETMARK"), every, false);
     }
 
     private WatchdogVerticle.Site site() {

@@ -3,6 +3,7 @@ package io.tocsin.cli.rules.test;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.output.Terminal;
 import io.tocsin.config.SiteConversion;
+import io.tocsin.config.SiteRoutes;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.RuleProblems;
@@ -83,7 +84,8 @@ public final class TestRun {
 
     /** A runner that is warmed up, with the mappings of the site. */
     ScenarioRunner runner(RuleSet rules) {
-        ScenarioRunner runner = new ScenarioRunner(rules, SiteConversion.of(config(), terminal.env()));
+        ScenarioRunner runner = new ScenarioRunner(
+                rules, SiteConversion.of(config(), terminal.env()), () -> SiteRoutes.missing(config(), terminal.env()));
         runner.warmUp();
         return runner;
     }

@@ -65,6 +65,6 @@ final class DefaultRoutes {
 
     /** Earlier releases had other comments, no annotation, and no escalation to the next person. */
     private static String code(byte[] file) throws IOException {
-        return FileText.decode(file).replaceAll("(?s)/\\*.*?\\*/|@fallback|\"oncall/next\",|\\s", "");
+        return FileText.decode(file).replaceAll("(?s)/\\*.*?\\*/|@fallback|@optional|\"oncall/next\",|\\s", "");
     }
 }

@@ -14,7 +14,6 @@ import io.tocsin.model.Text;
 import io.tocsin.model.WayKind;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.oncall.DefaultRoute;
-import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.recover.RecoverySettings;
 import java.nio.file.Files;
@@ -93,7 +92,7 @@ public final class ReferenceCheck {
         Set<String> optional = DefaultRoutes.uneditedIn(folder);
         Set<String> defaultEscalations = DefaultRoutes.uneditedEscalationsIn(folder);
         for (ExternalReference reference : references) {
-            if (reference.kind() == Kind.NODE) {
+            if (reference.kind() == Kind.NODE || reference.kind() == Kind.OPTIONAL_ROUTE) {
                 continue;
             }
             if (reference.kind() == Kind.HOUR) {
@@ -103,13 +102,8 @@ public final class ReferenceCheck {
                 }
                 continue;
             }
-            if (reference.kind() == Kind.NOBODY || reference.kind() == Kind.HOLIDAY) {
-                OnCallSettings onCall =
-                        loaded == null ? null : loaded.settings().onCall();
-                if (onCall != null
-                        && (reference.kind() == Kind.NOBODY
-                                ? !onCall.nobodyMeansNever()
-                                : onCall.holidays().isEmpty())) {
+            if (reference.kind() == Kind.HOLIDAY) {
+                if (loaded != null && loaded.settings().onCall().holidays().isEmpty()) {
                     missing.put(reference.toString(), List.of(reference));
                 }
                 continue;
@@ -229,12 +223,8 @@ public final class ReferenceCheck {
                         "this row matches every critical alert, so none goes to "
                                 + String.join(" or ", onlyOnDefaultRoutes()),
                         "a receiver's key alerts applies only where no row matches, so name the receiver in this row");
+            case OPTIONAL_ROUTE -> throw new IllegalStateException("an optional name is never missing");
             case NODE -> throw new IllegalStateException("NodeCheck reports nodes");
-            case NOBODY ->
-                warning(
-                        reference,
-                        "its alerts go to nobody, but the shipped rules still escalate them",
-                        "write never in the column escalate, or the steps that are meant; with defaults: 4, an empty cell means never here");
             case HOLIDAY ->
                 warning(
                         reference,
@@ -288,9 +278,8 @@ public final class ReferenceCheck {
         Recipients recipients = recipients(loaded);
         List<String> named = references.stream()
                 .filter(reference -> reference.kind() != Kind.METRIC && reference.kind() != Kind.NODE)
-                .flatMap(reference -> reference.kind() == Kind.ROUTE
-                        ? Stream.concat(
-                                Stream.of(reference.name()), recipients.ofDefaultRule(reference.name()).stream())
+                .flatMap(reference -> reference.kind() == Kind.OPTIONAL_ROUTE
+                        ? recipients.ofDefaultRule(reference.name()).stream()
                         : Stream.of(reference.name()))
                 .toList();
         names.removeIf(name -> WayKind.isWay(name) || TargetName.of(name).isPresent());
@@ -320,7 +309,7 @@ public final class ReferenceCheck {
     private static String unroutedHint(DefaultRoute route) {
         return (route == null
                         ? "give it alerts: critical or alerts: critical_and_warnings"
-                        : "its key alerts needs the default rule routing/" + route.nameInRules() + ".drl; restore that")
+                        : "its key alerts needs the default rules in " + DefaultRoute.ALERTS_FILE + "; restore them")
                 + ", or name the receiver in a routing table";
     }
 

@@ -95,7 +95,7 @@ public final class RotaCheck {
                             "receivers." + name + ".",
                             name + " gets every critical alert, also while " + person + " is off duty in "
                                     + rota.name(),
-                            (names.contains(rota.name()) ? "" : routeTo(rota.name(), row, onCall) + ", and then ")
+                            (names.contains(rota.name()) ? "" : routeTo(rota.name(), row) + ", and then ")
                                     + cutOff(name, row, onCall))));
         }
         return found;
@@ -108,19 +108,17 @@ public final class RotaCheck {
     }
 
     private static Stream<String> namesInDefaultRule(ExternalReference one, Recipients recipients) {
-        return DefaultRoutes.names(one, DefaultRoute.NAMES)
+        return one.kind() == Kind.OPTIONAL_ROUTE || DefaultRoutes.names(one, DefaultRoute.NAMES)
                 ? recipients.ofDefaultRule(one.name()).stream()
                 : Stream.empty();
     }
 
     /** Without this step, the advice would make the first page later. */
-    private static String routeTo(String rota, Optional<ExternalReference> row, OnCallSettings onCall) {
+    private static String routeTo(String rota, Optional<ExternalReference> row) {
         if (row.isPresent()) {
             return "name " + rota + " in " + row.get().file() + ":" + row.get().line();
         }
-        return rota.equals(DefaultRoute.ROTA) && !onCall.pagesRotaAtOnce()
-                ? "write defaults: 4, which pages the rota at once"
-                : "route critical alerts to " + rota + " in a routing table";
+        return "route critical alerts to " + rota + " in a routing table";
     }
 
     private static String cutOff(String receiver, Optional<ExternalReference> row, OnCallSettings onCall) {

@@ -57,6 +57,14 @@ final class ScenarioCheck {
         List<RuleProblem> problems = new ArrayList<>();
         try {
             Scenario scenario = ScenarioReader.read(folder.resolve(file));
+            scenario.uselessKeys()
+                    .forEach(at -> problems.add(new RuleProblem(
+                            file,
+                            at.line(),
+                            at.column(),
+                            "defaults has no effect, as there is only one set of defaults",
+                            "remove it",
+                            true)));
             for (Scenario.Case one : scenario.cases()) {
                 if (expectedLists(one).findAny().isEmpty()
                         && firing(one).findAny().isEmpty()) {

@@ -1,9 +1,7 @@
 package io.tocsin.cli.run.importer;
 
-import io.tocsin.config.Kinds;
 import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.model.Text;
-import io.tocsin.platform.settings.ConfigReference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,8 +75,7 @@ public final class AlertmanagerImport {
                 "config/tocsin.yaml",
                 "# The receivers of Alertmanager. tocsin config reference lists all other keys.\n"
                         + receivers.configuration(
-                                folder.toAbsolutePath().normalize().resolve(SECRETS))
-                        + ConfigReference.initialSettings(Kinds.KEYS));
+                                folder.toAbsolutePath().normalize().resolve(SECRETS)));
         files.put(
                 "config/trial.yaml",
                 "# For running beside Alertmanager: every receiver only writes to the log.\n"

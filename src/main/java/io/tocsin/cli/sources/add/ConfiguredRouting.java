@@ -71,7 +71,7 @@ final class ConfiguredRouting {
         return new ConfiguredRouting(other, other.settings().onCall(), stored, ways, now);
     }
 
-    /** The same with other people, rotas or defaults. */
+    /** The same with other people or rotas. */
     ConfiguredRouting with(OnCallSettings onCall) {
         return new ConfiguredRouting(config, onCall, stored, ways, now);
     }

@@ -14,7 +14,6 @@ import io.tocsin.connect.UnreadHeadersException;
 import io.tocsin.model.Dependency;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
-import io.tocsin.platform.settings.InitialValues;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,9 +29,6 @@ import javax.net.ssl.SSLException;
 
 /** Turns web pages into probes. */
 final class PageAddition {
-    /** From this value of {@code defaults} on, a probe follows redirects and waits for a slow page by itself. */
-    private static final int LIKE_A_VISITOR = 3;
-
     private static final int FIRST_ERROR = 400;
     private static final String AUTHORIZATION = "Authorization";
     private static final String FAILS = "it fails just now, which will raise an alert: ";
@@ -265,10 +261,6 @@ final class PageAddition {
         if (visit.landsOn() != null && !isRedirect(wishes.status())) {
             keys.put("lands_on", visit.landsOn());
         }
-        if (defaults() < LIKE_A_VISITOR) {
-            keys.put("follow_redirects", !isRedirect(wishes.status()));
-            keys.put("timeout", "10s");
-        }
         if (!labels.isEmpty()) {
             keys.put("labels", labels);
         }
@@ -287,14 +279,6 @@ final class PageAddition {
                                 .map(YamlEdit.Inline::entries)
                                 .anyMatch(keys -> keys.get("node").equals(page.host())
                                         && keys.get("component").equals(one)));
-    }
-
-    private int defaults() {
-        return edit.loaded().values().stream()
-                .filter(value -> value.key().equals(InitialValues.KEY))
-                .mapToInt(value -> Integer.parseInt(value.shown()))
-                .findFirst()
-                .orElse(1);
     }
 
     /** Puts the new probes into the file. */

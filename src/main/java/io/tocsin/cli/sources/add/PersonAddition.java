@@ -4,7 +4,6 @@ import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.sources.add.FirstPages.Delay;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleFolder;
-import io.tocsin.model.Severity;
 import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
@@ -108,7 +107,7 @@ public final class PersonAddition {
                 Delay delay = pages.delays().get(0);
                 throw Exit.negative(List.of(
                         pages.text(delay) + ConfigEdit.UNCHANGED,
-                        remedy(delay, rules, before, after) + " Then repeat the command."));
+                        remedy(delay, before, after) + " Then repeat the command."));
             }
             summary = new DutySummary(rules, after, person, after.rotasOf(person));
             advise(rules, after, receiver, pages.reach(receiver));
@@ -270,13 +269,7 @@ public final class PersonAddition {
     }
 
     /** What to write so that the page is not later. */
-    private String remedy(Delay delay, RuleSet rules, ConfiguredRouting before, ConfiguredRouting after) {
-        if (!after.onCall().pagesRotaAtOnce()
-                && new FirstPages(rules, before, withNewDefaults(after))
-                        .delays()
-                        .isEmpty()) {
-            return newDefaultsAdvice();
-        }
+    private String remedy(Delay delay, ConfiguredRouting before, ConfiguredRouting after) {
         Optional<String> rota = Stream.concat(after.rotasOf(person).stream(), after.onCall().rotas().keySet().stream())
                 .filter(name -> name.equals(DefaultRoute.ROTA) || !person.equals(MANAGER))
                 .findFirst();
@@ -305,20 +298,11 @@ public final class PersonAddition {
                     : delay.row().rule().place();
             return "Write " + name + " into the column receivers of " + folder + "/" + row + ".";
         }
-        Path rule = folder.resolve("routing/pagerduty.drl");
+        Path rule = folder.resolve(DefaultRoute.ROTA_FILE);
         return name.equals(DefaultRoute.ROTA) && !Files.exists(rule)
-                ? "The default rule " + rule + " also pages the rota, so restore it with ./tocsin init."
+                ? "The default rule " + rule + " pages the rota, so restore it with ./tocsin init."
                 : "Route these alerts to " + name
                         + " at once, by a row of a routing table; see ./tocsin help guides/route-to-a-team.";
-    }
-
-    private static ConfiguredRouting withNewDefaults(ConfiguredRouting routing) {
-        return routing.with(routing.onCall().withDefaults(OnCallSettings.ROTA_DEFAULTS));
-    }
-
-    private String newDefaultsAdvice() {
-        return "Write defaults: " + OnCallSettings.ROTA_DEFAULTS + " in " + edit.file()
-                + ", which pages the person on duty at once; ./tocsin help configuration#defaults-of-a-new-installation says what else it sets.";
     }
 
     private void advise(RuleSet rules, ConfiguredRouting after, String receiver, boolean reached) {
@@ -339,16 +323,6 @@ public final class PersonAddition {
             String name = after.rotasOf(person).stream().findFirst().orElse(person);
             notes.add("warning: your rules route no critical alert to " + name + ", so " + receiver
                     + " stays silent. Name " + name + " in a routing table; see ./tocsin help guides/route-to-a-team.");
-        } else if (!after.onCall().pagesRotaAtOnce() && !pagesPersonAtOnce(pages)) {
-            ConfiguredRouting newer = withNewDefaults(after);
-            if (pagesPersonAtOnce(newer.pages(newer.route(rules, Severity.CRITICAL, newer.now())))) {
-                notes.add(newDefaultsAdvice());
-            }
         }
-    }
-
-    private static boolean pagesPersonAtOnce(List<Page> pages) {
-        return pages.stream()
-                .anyMatch(page -> !page.person().isEmpty() && page.step().isZero());
     }
 }

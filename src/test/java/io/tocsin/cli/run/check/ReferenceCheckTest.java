@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code check} says when hours are read in another time zone than the configuration suggests. */
 class ReferenceCheckTest {
     private static final String HOURS = "hours,zone,receivers,escalate\nmon-fri 09:00-17:00,,log,never\n";
+    private static final String IN_UTC = "rules: {zone: UTC}\n";
     private static final String VIENNA = "time_zone: Europe/Vienna\noncall: {zone: Europe/Vienna}\n";
     private static final String NIGHT = """
             package rules;
@@ -31,7 +32,7 @@ class ReferenceCheckTest {
 
     @Test
     void rowsAndRulesThatDependOnTheHourAreWarnedOfIfZonesDisagree() throws Exception {
-        assertThat(warnings(VIENNA, "routing/t.csv", HOURS))
+        assertThat(warnings(VIENNA + IN_UTC, "routing/t.csv", HOURS))
                 .singleElement()
                 .asString()
                 .contains(
@@ -40,7 +41,7 @@ class ReferenceCheckTest {
                         "time_zone is Europe/Vienna",
                         "oncall.zone is Europe/Vienna")
                 .contains("set rules.zone: Europe/Vienna");
-        assertThat(warnings(VIENNA, "night.drl", NIGHT))
+        assertThat(warnings(VIENNA + IN_UTC, "night.drl", NIGHT))
                 .singleElement()
                 .asString()
                 .contains("night.drl:3:1", "read in UTC");
@@ -51,7 +52,7 @@ class ReferenceCheckTest {
         assertThat(warnings(VIENNA + "rules: {zone: Europe/Vienna}\n", "routing/t.csv", HOURS))
                 .isEmpty();
         assertThat(warnings("time_zone: UTC\n", "routing/t.csv", HOURS)).isEmpty();
-        assertThat(warnings(VIENNA, "routing/t.csv", HOURS.replace(",,", ",UTC,")))
+        assertThat(warnings(VIENNA + IN_UTC, "routing/t.csv", HOURS.replace(",,", ",UTC,")))
                 .isEmpty();
     }
 
@@ -76,13 +77,9 @@ class ReferenceCheckTest {
     }
 
     @Test
-    void nobodyIsWarnedOfOnlyWhereItStillEscalates() throws Exception {
-        String table = "labels,receivers\nenv=test,nobody\n";
-        assertThat(warnings("defaults: 3\n", "routing/t.csv", table))
-                .singleElement()
-                .asString()
-                .contains("routing/t.csv:2:1", "the shipped rules still escalate them", "write never");
-        assertThat(warnings("defaults: 4\n", "routing/t.csv", table)).isEmpty();
+    void rowWithNobodyIsNotWarnedOf() throws Exception {
+        assertThat(warnings("", "routing/t.csv", "labels,receivers\nenv=test,nobody\n"))
+                .isEmpty();
     }
 
     @Test

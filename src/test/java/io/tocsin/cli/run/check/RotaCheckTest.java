@@ -18,33 +18,30 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RotaCheckTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            4 | ann     | alerts: critical       |                  | remove the receiver's key alerts
-            3 | ann     | alerts: critical       |                  | write defaults: 4, which pages the rota at once, and then remove the receiver's key alerts
-            4 | ann     | routed_like: pagerduty |                  | remove the receiver's key routed_like
-            4 | ann     | time_zone: UTC         | phone oncall     | take the receiver out of routing/all.csv:2
-            4 | ann     | time_zone: UTC         |                  |
-            4 | ann     | alerts: critical       | oncall           |
-            4 | manager | alerts: critical       |                  |
+            ann     | alerts: critical       |                  | remove the receiver's key alerts
+            ann     | routed_like: pagerduty |                  | remove the receiver's key routed_like
+            ann     | time_zone: UTC         | phone oncall     | take the receiver out of routing/all.csv:2
+            ann     | time_zone: UTC         |                  |
+            ann     | alerts: critical       | oncall           |
+            manager | alerts: critical       |                  |
             """)
     void phoneOfSomebodyInARotaThatGetsEveryAlertIsWarnedOf(
-            int defaults, String person, String key, String row, String hint, @TempDir Path project)
-            throws IOException {
+            String person, String key, String row, String hint, @TempDir Path project) throws IOException {
         Path routing = Files.createDirectories(project.resolve("rules/routing"));
-        for (String file : List.of("log.drl", "slack.drl", "pagerduty.drl")) {
+        for (String file : List.of("log.drl", "slack.drl", "pagerduty.drl", "oncall_rota.drl", "receiver_alerts.drl")) {
             Files.copy(Path.of("rules/routing", file), routing.resolve(file));
         }
         if (row != null) {
             Files.writeString(routing.resolve("all.csv"), "receivers,escalate\n" + row + ",never\n");
         }
-        Files.writeString(Files.createDirectory(project.resolve("config")).resolve("tocsin.yaml"), """
-                defaults: %d
+        Files.writeString(
+                Files.createDirectory(project.resolve("config")).resolve("tocsin.yaml"), """
                 receivers:
                   phone: {type: webhook, preset: ntfy, url: "https://ntfy.example.org/ann", %s}
                   bob: {type: webhook, preset: ntfy, url: "https://ntfy.example.org/bob"}
                   slack: {url: "https://chat.example.org/ops"}
                 oncall: {people: {%s: {receivers: [phone]}}, rotas: {oncall: {people: [ann, bob]}}}
-                """.formatted(
-                        defaults, key, person));
+                """.formatted(key, person));
         CliFixture cli = new CliFixture();
         cli.rules = (folder, alone) -> new ProductServices.CheckResult(
                 List.of(), 0, 0, new RuleFiles(RuleFolder.read(folder, alone).texts()).references());
@@ -56,7 +53,7 @@ class RotaCheckTest {
             assertThat(result.out())
                     .containsOnlyOnce("off duty")
                     .contains(
-                            "tocsin.yaml:3:",
+                            "tocsin.yaml:2:",
                             "phone gets every critical alert, also while ann is off duty in oncall; " + hint);
         }
     }
