@@ -152,7 +152,7 @@ class AddHostsTest {
         site.config(before);
         Result result = run("add web-1 " + shop + " --dry-run");
         assertThat(out(result))
-                .contains("- \"web-1:NODE\"", "follow_redirects: true")
+                .contains("- \"web-1:NODE\"", "lands_on: shop")
                 .doesNotContain("s3cret");
         assertThat(site.config()).isEqualTo(before);
         assertThat(site.member.requests).isEmpty();

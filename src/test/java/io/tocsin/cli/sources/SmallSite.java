@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * of the usual ones, and its names resolve without a name server, so that {@code add} contacts nothing else.
  */
 final class SmallSite implements AutoCloseable {
-    static final String START = "# mine\nholidays: [2030-01-01]\n";
+    static final String START = "# mine\ntelemetry: {record: true}\n";
 
     static final String LINUX = """
             node_uname_info{sysname="Linux"} 1
