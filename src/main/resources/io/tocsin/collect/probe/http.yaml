@@ -21,6 +21,6 @@ keys:
   follow_redirects:
     {type: flag, example: false, otherwise: "true", about: "with http: unless status is a 3xx"}
   lands_on:
-    {list: or_one, example: www.example.org, otherwise: any host, pattern: '[\w.-]{1,253}|[\p{XDigit}.]*:[\p{XDigit}.]*:[\p{XDigit}:.]*(%[\w.-]+)?',
+    {list: or_one, example: www.example.org, otherwise: "the host of http, with or without www", pattern: '[\w.-]{1,253}|[\p{XDigit}.]*:[\p{XDigit}.]*:[\p{XDigit}:.]*(%[\w.-]+)?',
      about: "with http: the host on which the page is expected after its redirects, or a list; another one raises a warning",
      invalid: "is not a host; write it without scheme, port and path, as in www.example.org, and in its xn-- form beyond ASCII"}
