@@ -260,3 +260,29 @@ cases:
   - at: 7m
     expect:
       notifications: [{receiver: log}, {receiver: slack}, {receiver: pagerduty, alert_type: node_silent}]
+- name: a machine that has reported for an hour pages 5 minutes after its ttl
+  timeline:
+  - at: 1h
+    every:
+      from: 0s
+      until: 1h
+      step: 30s
+      send:
+      - {type: resource_usage, node: n1, resource_type: memory, usage_percent: 5}
+  - at: 1h5m59s
+    expect:
+      notifications: [{receiver: log, severity: warning}, {receiver: slack, severity: warning}]
+  - at: 1h6m1s
+    expect:
+      alerts: [{alert_type: node_silent, severity: critical, message: "n1 has not reported since 04:00 UTC: bring it back, or retire it with tocsin forget n1"}]
+      notifications: [{receiver: log}, {receiver: slack}, {receiver: pagerduty}]
+- name: a heartbeat pages when its partner has stopped too
+  timeline:
+  - at: 0s
+    send: {type: health_check, node: "a:9090", check_name: Watchdog, result: pass, ttl: 5m, details: {monitoring_system: true, partners: pair}}
+  - at: 12m
+    every: {from: 0s, until: 2m, step: 1m, send: {type: health_check, node: "b:9090", check_name: Watchdog, result: pass, ttl: 5m, details: {monitoring_system: true, partners: pair}}}
+  - at: 12m1s
+    expect:
+      fires: [{alert_type: node_silent, node: "b:9090", severity: critical}]
+      does_not_fire: [{alert_type: node_silent, node: "a:9090", severity: critical}]

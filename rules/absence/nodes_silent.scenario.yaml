@@ -149,3 +149,48 @@ cases:
       - {receiver: log, subject: rack r1, severity: critical}
       - {receiver: slack, subject: rack r1, severity: critical}
       - {receiver: pagerduty, subject: rack r1, severity: critical}
+- name: machines that have reported for an hour are one page
+  timeline:
+  - at: 1h
+    every:
+      from: 0s
+      until: 1h
+      step: 30s
+      send:
+      - {type: resource_usage, node: n1, resource_type: memory, usage_percent: 5}
+      - {type: resource_usage, node: n2, resource_type: memory, usage_percent: 5}
+      - {type: resource_usage, node: n3, resource_type: memory, usage_percent: 5}
+  - at: 1h4m
+    expect:
+      notifications: [{receiver: log, severity: warning}, {receiver: slack, severity: warning}]
+  - at: 1h9m
+    expect:
+      notifications:
+      - {receiver: log, subject: all nodes, severity: critical}
+      - {receiver: slack, subject: all nodes, severity: critical}
+      - {receiver: pagerduty, subject: all nodes, severity: critical}
+- name: so are the machines of a rack
+  timeline:
+  - at: 0s
+    send:
+    - {type: resource_usage, node: n4, resource_type: memory, usage_percent: 5, ttl: 2h}
+    - {type: resource_usage, node: n5, resource_type: memory, usage_percent: 5, ttl: 2h}
+    - {type: resource_usage, node: n6, resource_type: memory, usage_percent: 5, ttl: 2h}
+  - at: 1h
+    every:
+      from: 0s
+      until: 1h
+      step: 30s
+      send:
+      - {type: resource_usage, node: n1, resource_type: memory, usage_percent: 5, labels: {rack: r1}}
+      - {type: resource_usage, node: n2, resource_type: memory, usage_percent: 5, labels: {rack: r1}}
+      - {type: resource_usage, node: n3, resource_type: memory, usage_percent: 5, labels: {rack: r1}}
+  - at: 1h4m
+    expect:
+      notifications: [{receiver: log, severity: warning}, {receiver: slack, severity: warning}]
+  - at: 1h9m
+    expect:
+      notifications:
+      - {receiver: log, subject: rack r1, severity: critical}
+      - {receiver: slack, subject: rack r1, severity: critical}
+      - {receiver: pagerduty, subject: rack r1, severity: critical}

@@ -41,3 +41,23 @@ cases:
     - {type: resource_usage, node: n2, resource_type: cpu, usage_percent: 5, labels: {rack: r7}, ttl: 1h}
   - at: 50m
     expect: {alerts: [], notifications: []}
+- name: two machines of a dead Prometheus are one page
+  timeline:
+  - at: 1h
+    every:
+      from: 0s
+      until: 1h
+      step: 30s
+      send:
+      - {type: resource_usage, node: n1, resource_type: memory, usage_percent: 5}
+      - {type: health_check, node: n1, check_name: scrape, result: pass}
+      - {type: resource_usage, node: n2, resource_type: memory, usage_percent: 5}
+      - {type: health_check, node: n2, check_name: scrape, result: pass}
+  - at: 1h5m
+    expect:
+      alerts: [{alert_type: node_silent, node: n1, severity: warning}, {alert_type: node_silent, node: n2, severity: warning}]
+  - at: 1h7m
+    expect:
+      alerts:
+      - {alert_type: node_silent, node: n1, severity: critical}
+      - {alert_type: node_silent, node: n2, severity: critical, not_told: consequence of node_silent n1}

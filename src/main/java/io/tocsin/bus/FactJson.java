@@ -55,6 +55,12 @@ final class FactJson {
             if (source.monitoringSystem()) {
                 json.put("monitoring_system", true);
             }
+            if (source.machine()) {
+                json.put("machine", true);
+            }
+            if (source.heartbeat() != null) {
+                json.put("heartbeat", source.heartbeat());
+            }
             return source.labels().isEmpty() ? json : json.put("labels", TelemetryEncoder.sorted(source.labels()));
         }
         if (fact instanceof Topology topology) {
@@ -184,7 +190,9 @@ final class FactJson {
                         whole(f, "observers"),
                         map.containsKey("labels") ? f.labels("labels") : Map.of(),
                         !f.flag("silent") && !Boolean.FALSE.equals(map.get("heard")),
-                        Boolean.TRUE.equals(map.get("monitoring_system")));
+                        Boolean.TRUE.equals(map.get("monitoring_system")),
+                        Boolean.TRUE.equals(map.get("machine")),
+                        map.get("heartbeat") instanceof String partners ? partners : null);
             case "topology" -> new Topology(f.name("cluster"), f.names("nodes"), whole(f, "quorum"));
             case "trend" -> trend(f);
             case "time_of_day" ->

@@ -31,7 +31,7 @@ final class LabelSources {
     private static final String INSTANCE = "instance";
 
     /** The check that {@code config/exporters/common.yaml} derives from the series {@code up} of a Prometheus. */
-    private static final String REMOTE_SCRAPE = "scrape";
+    static final String REMOTE_SCRAPE = "scrape";
 
     /** A Pushgateway adds this series to each group. */
     private static final String PUSHED = "push_time_seconds";

@@ -193,8 +193,8 @@ public final class NodeLabelTable {
         }
     }
 
-    /** Ends the sources of a node that have not reported since the restore, and whose readings would pass a test. */
-    void restoredGone(String name, Predicate<Reading> gone) {
+    /** Ends the sources of a node that have not reported since the restore, and whose readings would pass a test; returns whether it had any. */
+    boolean restoredGone(String name, Predicate<Reading> gone) {
         Node node = nodes.get(name);
         if (node != null
                 && node.sources
@@ -203,7 +203,9 @@ public final class NodeLabelTable {
                                 && !source.getKey().startsWith(CHECK_IN)
                                 && gone.test(readingWith(name, source.getValue().labels)))) {
             publish(node);
+            return true;
         }
+        return false;
     }
 
     /** Ends the sources of a node that are health checks of a name. */

@@ -84,7 +84,7 @@ final class SessionFacts {
         this.receivedHealth = new ClusterHealth(
                         Head.of(settings.cluster(), null, null, null), null, null, null, null, null, null, null)
                 .key();
-        this.sources = new SourceTable(settings, expiries);
+        this.sources = new SourceTable(settings, expiries, series::get);
         this.exceptions = new SessionExceptions(settings.cluster(), series, sources.labels());
         this.timeOfDay = new TimeOfDayFact(settings.zone(), expiries);
         this.windows = new WindowFacts(settings, conclusions, evidence, state, key -> {
@@ -194,6 +194,7 @@ final class SessionFacts {
         added.fresh = true;
         added.updateSources();
         sources.fresh(added);
+        sources.reported(added);
         added.expiry = expiries.push(added.expiresAt, added);
         // the labels of an alert are its identity, however many there are
         if (added.node != null && !(reading instanceof ExternalAlert alert && alert.repeatedBy() != null)) {
@@ -431,6 +432,7 @@ final class SessionFacts {
         } else {
             sources.evidenceChanged(one, evidence, before);
         }
+        sources.reported(one);
     }
 
     /**
@@ -557,6 +559,7 @@ final class SessionFacts {
         } else {
             one.changeHead(Head::asEnded);
             series.markChanged(one);
+            sources.ended(one);
             if (one.fresh) {
                 // before it turns stale, which a total would take for missing data
                 windows.end(one);

@@ -61,7 +61,9 @@ public final class SessionRemoval {
 
     /** Removes the series of a node whose newest reading passes a test, as {@link #forget(String)} does. */
     public void forget(String node, Predicate<Reading> gone) {
-        facts.sources().labels().restoredGone(node, gone);
+        if (facts.sources().labels().restoredGone(node, gone)) {
+            facts.sources().endRestored(node);
+        }
         facts.windows().forgetRestored(node, gone);
         facts.forget(facts.sources().seriesOf(node).stream()
                 .filter(one -> gone.test(one.newest()))

@@ -6,19 +6,22 @@ import io.tocsin.model.Incident;
 import io.tocsin.model.SilentNodes;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.kie.api.runtime.KieSession;
 import org.kie.api.runtime.rule.FactHandle;
 
 /**
  * Counts the silent nodes by their labels, as facts while some rule asks for them. A node that a silence covers does not count,
- * unless it is part of an alert that has fired: a silence is no evidence that the alert is over.
+ * unless it is part of an alert that has fired: a silence is no evidence that the alert is over. Neither does a monitoring system,
+ * which is missed minutes after the nodes that it has reported, and would make a second alert of them.
  */
 final class SilentNodeFacts {
     /** Fewer silent nodes are no fact. */
@@ -210,6 +213,7 @@ final class SilentNodeFacts {
     private int count(Label label, Collection<String> changedAlerts) {
         Set<SourceState> before = counted.remove(label);
         Set<SourceState> nodes = new HashSet<>(silent.getOrDefault(label, Set.of()));
+        nodes.removeIf(node -> node.monitoringSystem && !node.isMachine());
         if (nodes.size() < FEWEST) {
             return 0;
         }
@@ -274,11 +278,12 @@ final class SilentNodeFacts {
         return allNodes.with(label.name, label.value) + (hadAlert ? 0 : allNodes.awaited());
     }
 
-    private static boolean fellSilentTogether(Set<SourceState> nodes) {
-        long[] lastSeen =
-                nodes.stream().mapToLong(node -> node.lastSeen).sorted().toArray();
-        return IntStream.rangeClosed(0, lastSeen.length - FEWEST)
-                .anyMatch(first -> lastSeen[first + FEWEST - 1] - lastSeen[first] <= Incident.ONE_OUTAGE.toMillis());
+    /** Whether three nodes, of which one passes a test, were last heard close together. */
+    private static boolean fellSilentTogether(List<SourceState> byTime, Predicate<SourceState> among) {
+        return IntStream.rangeClosed(0, byTime.size() - FEWEST)
+                .mapToObj(first -> byTime.subList(first, first + FEWEST))
+                .filter(some -> some.get(FEWEST - 1).lastSeen - some.get(0).lastSeen <= Incident.ONE_OUTAGE.toMillis())
+                .anyMatch(some -> some.stream().anyMatch(among));
     }
 
     private void put(Label label, Integer total) {
@@ -290,8 +295,16 @@ final class SilentNodeFacts {
             }
             return;
         }
+        List<SourceState> byTime = counted.get(label).stream()
+                .sorted(Comparator.comparingLong(node -> node.lastSeen))
+                .toList();
         SilentNodes nodes = new SilentNodes(
-                label.name, label.value, counted.get(label).size(), total, fellSilentTogether(counted.get(label)));
+                label.name,
+                label.value,
+                byTime.size(),
+                total,
+                fellSilentTogether(byTime, any -> true),
+                fellSilentTogether(byTime, SourceState::isMachine));
         if (before == null) {
             facts.put(label, new Fact(nodes, session.insert(nodes)));
         } else if (!before.nodes.equals(nodes)) {

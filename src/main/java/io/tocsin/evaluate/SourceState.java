@@ -94,6 +94,15 @@ final class SourceState implements ExpiryWheel.Target {
     /** Whether it is a system that sends alerts, or the heartbeat of one. */
     boolean monitoringSystem;
 
+    /** See {@link Source#heartbeat}. */
+    String heartbeat;
+
+    /** For a node: whether it has had a check that is a heartbeat. */
+    boolean hasHeartbeat;
+
+    /** For a node: whether it is a machine. */
+    final MachineReports usage = new MachineReports();
+
     boolean reported = true;
     FactHandle handle;
 
@@ -185,6 +194,16 @@ final class SourceState implements ExpiryWheel.Target {
         return check == null || !HealthCheck.observes(check) ? 0 : Math.max(1, series);
     }
 
+    /** Whether it is a node, or a check whose silence shows that a Prometheus is gone. */
+    boolean tellsOfLoss() {
+        return check == null || heartbeat != null || check.equals(LabelSources.REMOTE_SCRAPE);
+    }
+
+    /** See {@link Source#machine}. */
+    boolean isMachine() {
+        return usage.isSteady() && goneAfter < 0;
+    }
+
     Source fact() {
         return new Source(
                 node,
@@ -194,7 +213,9 @@ final class SourceState implements ExpiryWheel.Target {
                 observers,
                 labels,
                 heard,
-                silent && monitoringSystem);
+                silent && monitoringSystem,
+                isMachine(),
+                heartbeat);
     }
 
     /** Whether a node has its time to report after a restart, so that its labels are not known. */
@@ -231,7 +252,9 @@ final class SourceState implements ExpiryWheel.Target {
                 silent,
                 ttl,
                 transientNodesId,
-                check == null ? table.stored(node) : monitoringSystem ? SeenSource.HEARTBEAT : Map.of());
+                check == null
+                        ? usage.storedWith(table.stored(node))
+                        : monitoringSystem ? SeenSource.heartbeat(heartbeat) : Map.of());
     }
 
     String name() {

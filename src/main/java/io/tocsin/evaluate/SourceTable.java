@@ -5,6 +5,7 @@ import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LabelSets;
 import io.tocsin.model.Reading;
+import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Source;
 import io.tocsin.model.UnknownImpact;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.kie.api.runtime.KieSession;
 
@@ -44,6 +46,7 @@ public final class SourceTable {
     private final SilentNodeFacts silentNodes = new SilentNodeFacts();
     private final Set<SourceState> changed = new LinkedHashSet<>();
     private final List<String> removed = new ArrayList<>();
+    private final Set<SourceState> heartbeats = new LinkedHashSet<>();
 
     /** Transient nodes that were silent for long enough since the last {@link #drainGone}. */
     private final Set<String> gone = new LinkedHashSet<>();
@@ -68,13 +71,16 @@ public final class SourceTable {
     /** The instant at which a silent node counts as gone. */
     private record Departure(SourceState node) implements ExpiryWheel.Target {}
 
-    SourceTable(SessionSettings settings, ExpiryWheel expiries) {
+    /** @param series finds a series by its key; null for one that is unknown */
+    SourceTable(SessionSettings settings, ExpiryWheel expiries, Function<String, Series> series) {
         this.settings = settings;
         this.expiries = expiries;
         this.labels = new NodeLabelTable(settings, node -> get(node, null));
         this.kept = new KeptAlerts(
                 settings,
                 node -> get(node, null),
+                series,
+                this::livingPartner,
                 () -> session.getSessionClock().getCurrentTime());
     }
 
@@ -165,11 +171,15 @@ public final class SourceTable {
         }
         if (source.check == null) {
             findDeparture(source, one -> one.id() == stored.transientNodesId());
-            labels.restore(source.node, stored.labels(), now.toEpochMilli());
+            labels.restore(source.node, source.usage.restore(stored.labels(), lastSeen), now.toEpochMilli());
             takeLabels(source);
-        } else if (stored.labels().equals(SeenSource.HEARTBEAT)) {
+            if (source.isMachine()) {
+                machineChanged(source);
+            }
+        } else if (stored.isHeartbeat()) {
             markMonitoringSystem(get(stored.node(), null));
             markMonitoringSystem(source);
+            beat(source, stored.partners());
         }
         changed.remove(source);
         source.backSince = now.toEpochMilli();
@@ -237,6 +247,76 @@ public final class SourceTable {
         }
     }
 
+    /** Notes that a series has a new reading, which may make its node a machine, or be a heartbeat. */
+    void reported(Series series) {
+        if (series.reading instanceof ResourceUsage) {
+            if (series.node != null && series.node.usage.count(series)) {
+                machineChanged(series.node);
+            }
+        } else if (series.check != null
+                && series.reading instanceof HealthCheck check
+                && UnknownImpact.isOfMonitoringSystem(check)) {
+            noteMonitoringSystem(series);
+            String partners = check.details().get(UnknownImpact.PARTNERS) instanceof String text ? text : "";
+            if (!partners.equals(series.check.heartbeat)) {
+                changed.add(series.check);
+                series.node.backSince = series.lastReport;
+            }
+            beat(series.check, partners);
+        }
+    }
+
+    private void beat(SourceState check, String partners) {
+        check.heartbeat = partners;
+        heartbeats.add(check);
+        SourceState node = get(check.node, null);
+        if (node != null) {
+            node.hasHeartbeat = true;
+        }
+        session.update(check.handle, check.fact());
+    }
+
+    /** The monitoring system that goes on beating for a silent one, as its replica or its pod under a new name; otherwise that one itself. */
+    private SourceState livingPartner(SourceState sender) {
+        return heartbeats.stream()
+                .filter(own -> sender.silent && own.node.equals(sender.node) && own.heartbeat != null)
+                .flatMap(own -> heartbeats.stream().filter(other -> own.heartbeat.equals(other.heartbeat)))
+                .filter(other -> !other.silent)
+                .findFirst()
+                .map(other -> get(other.node, null))
+                .orElse(sender);
+    }
+
+    /** Notes that a series has ended or is gone for good. A node whose sender has ended all of its usage is not missed. */
+    void ended(Series series) {
+        if (series.reading instanceof ResourceUsage && series.node != null) {
+            endUsage(series.node);
+        }
+    }
+
+    /** The same for the series of a node that has not reported since the restore, if its labels show that nothing else has sent for it. */
+    void endRestored(String name) {
+        SourceState node = get(name, null);
+        if (node != null && labels.stored(name).isEmpty()) {
+            endUsage(node);
+        }
+    }
+
+    private void endUsage(SourceState node) {
+        if (node.usage.seriesEnded(node)) {
+            machineChanged(node);
+        }
+    }
+
+    private void machineChanged(SourceState node) {
+        changed.add(node);
+        session.update(node.handle, node.fact());
+        if (node.silent) {
+            silentNodes.remove(node);
+            silentNodes.add(node);
+        }
+    }
+
     private void noteMonitoringSystem(Series series) {
         if (UnknownImpact.isOfMonitoringSystem(series.reading)) {
             markMonitoringSystem(series.node);
@@ -275,6 +355,9 @@ public final class SourceTable {
                 node.goneAfter = one.after().toMillis();
                 node.transientNodesId = one.id();
                 changed.add(node);
+                if (node.usage.isSteady()) {
+                    machineChanged(node);
+                }
             });
         }
     }
@@ -379,6 +462,9 @@ public final class SourceTable {
         if (changes) {
             changed.add(source);
             countSilent(source);
+        }
+        if (changes && silent) {
+            source.usage.fellSilent();
         }
         session.update(source.handle, source.fact());
         if (changes && silent && source.goneAfter == 0) {
@@ -560,7 +646,7 @@ public final class SourceTable {
         if (source.series == 0 && !source.declared) {
             if (removeAt > at) {
                 expiries.push(removeAt, source);
-            } else if (kept.needs(source)) {
+            } else if (kept.needsOrAwaits(source)) {
                 expiries.push(kept.nextCheck(), source);
             } else {
                 remove(source);
@@ -640,6 +726,9 @@ public final class SourceTable {
         disconnect(series.check, series, gone);
         if (series.node != null) {
             unlink(series);
+            if (gone || series.node.heard && series.node.lastSeen > series.lastReport) {
+                ended(series);
+            }
         }
         disconnect(series.node, series, gone);
     }
@@ -656,7 +745,7 @@ public final class SourceTable {
             source.count(evidence, -1);
         }
         if (source.series <= 0 && !source.declared) {
-            if (gone || !kept.needs(source)) {
+            if (gone || !kept.needsOrAwaits(source)) {
                 remove(source);
             } else {
                 expiries.push(kept.nextCheck(), source);
@@ -699,6 +788,7 @@ public final class SourceTable {
     void remove(SourceState source) {
         if (sources.remove(source.name()) != null) {
             changed.remove(source);
+            heartbeats.remove(source);
             session.delete(source.handle);
             removed.add(source.name());
             if (source.node.indexOf('/') >= 0) {

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param ttlMillis the longest time to live among its readings, milliseconds
  * @param transientNodesId which transient nodes of the configuration it belongs to, 1 to 16383; 0 for none
  * @param labels the labels of a node, by the target, probe or other source that gives them; for a check empty, or
- *     {@link #HEARTBEAT}
+ *     those of a {@link #heartbeat}
  */
 public record SeenSource(
         String node,
@@ -24,9 +24,11 @@ public record SeenSource(
         long ttlMillis,
         int transientNodesId,
         Map<String, Map<String, String>> labels) {
-    /** The labels of a check that is the heartbeat of a monitoring system. */
+    private static final String BEAT = "heartbeat";
+
+    /** The labels of a heartbeat whose {@link Source#heartbeat} is null. */
     public static final Map<String, Map<String, String>> HEARTBEAT =
-            Map.of("heartbeat", Map.of(UnknownImpact.MONITORING_SYSTEM, "true"));
+            Map.of(BEAT, Map.of(UnknownImpact.MONITORING_SYSTEM, "true"));
 
     /** Every source that reported is stored this often, even if nothing else about it changed. */
     public static final Duration STORED_EVERY = Duration.ofSeconds(60);
@@ -39,6 +41,23 @@ public record SeenSource(
     public SeenSource(
             String node, String check, Instant lastSeen, boolean silent, long ttlMillis, int transientNodesId) {
         this(node, check, lastSeen, silent, ttlMillis, transientNodesId, Map.of());
+    }
+
+    /** The labels of a check that is the heartbeat of a monitoring system, with its {@link Source#heartbeat}, which may be null. */
+    public static Map<String, Map<String, String>> heartbeat(String partners) {
+        return partners == null
+                ? HEARTBEAT
+                : Map.of(BEAT, Map.of(UnknownImpact.MONITORING_SYSTEM, "true", UnknownImpact.PARTNERS, partners));
+    }
+
+    /** Whether it is the heartbeat of a monitoring system. */
+    public boolean isHeartbeat() {
+        return check != null && labels.containsKey(BEAT);
+    }
+
+    /** The {@link Source#heartbeat} of one. It is null if it had stopped under a release that did not store it, so that an upgrade pages nobody. */
+    public String partners() {
+        return labels.get(BEAT).getOrDefault(UnknownImpact.PARTNERS, silent ? null : "");
     }
 
     /** {@code n1} or {@code n1/check}. */

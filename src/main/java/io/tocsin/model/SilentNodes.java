@@ -8,8 +8,14 @@ package io.tocsin.model;
  * @param silent how many nodes with the label are silent, 3 or more
  * @param nodes how many nodes have the label; after a restart, those that have yet to report may count too
  * @param together whether three of the silent nodes were last heard within five minutes of one another
+ * @param machines whether a {@linkplain Source#machine machine} is among three such nodes
  */
-public record SilentNodes(String label, String value, int silent, int nodes, boolean together) {
+public record SilentNodes(String label, String value, int silent, int nodes, boolean together, boolean machines) {
+    /** Nodes that are no machines. */
+    public SilentNodes(String label, String value, int silent, int nodes, boolean together) {
+        this(label, value, silent, nodes, together, false);
+    }
+
     /** Nodes that fell silent together. */
     public SilentNodes(String label, String value, int silent, int nodes) {
         this(label, value, silent, nodes, true);

@@ -16,6 +16,9 @@ import java.util.Map;
  * @param labels of a silent node, the labels that have one value in all of its readings; otherwise empty
  * @param heard whether anything was heard from it: a node that only accepts or refuses connections is neither heard nor silent
  * @param monitoringSystem whether it is a silent system that has sent alerts, such as a Prometheus, or the heartbeat of one
+ * @param machine whether it is a node that has sent a machine's readings for an hour, and is neither a container nor transient
+ * @param heartbeat for the heartbeat of a monitoring system, a text that it shares with its partners, or an empty one if they are not
+ *     known; its {@code lastSeen} is always exact. Null for any other source
  */
 public record Source(
         String node,
@@ -25,9 +28,24 @@ public record Source(
         int observers,
         Map<String, String> labels,
         boolean heard,
-        boolean monitoringSystem) {
+        boolean monitoringSystem,
+        boolean machine,
+        String heartbeat) {
     public Source {
         labels = Map.copyOf(labels);
+    }
+
+    /** A source that is neither a machine nor a heartbeat. */
+    public Source(
+            String node,
+            String check,
+            Instant lastSeen,
+            boolean silent,
+            int observers,
+            Map<String, String> labels,
+            boolean heard,
+            boolean monitoringSystem) {
+        this(node, check, lastSeen, silent, observers, labels, heard, monitoringSystem, false, null);
     }
 
     /** A source that is no monitoring system. */

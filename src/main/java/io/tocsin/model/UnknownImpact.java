@@ -10,6 +10,9 @@ public final class UnknownImpact {
     /** The name in a context, or in the details of a health check, which says that it is about a system that sends alerts. */
     public static final String MONITORING_SYSTEM = "monitoring_system";
 
+    /** The name in the details of a heartbeat under which it has its {@link Source#heartbeat}. */
+    public static final String PARTNERS = "partners";
+
     /** The name in a context which says that an alert counts as a warning for want of a known severity. */
     public static final String SEVERITY_ASSUMED = "severity_assumed";
 

@@ -112,7 +112,7 @@ class EvidenceTest extends SharedRulesFixture {
         int hour = 3600;
         for (int second = 0; second <= 30 * hour; second += hour / 2) {
             Head head = Head.of("default", null, MonitorFixture.at(second), Duration.ofHours(1));
-            fixture.put(second, new ExternalAlert(head, "backlog", Severity.CRITICAL, "long", Map.of(), null, false));
+            fixture.put(second, new ExternalAlert(head, "backlog", Severity.WARNING, "long", Map.of(), null, false));
         }
         fixture.restart(30 * hour + 60);
         fixture.advance(31 * hour);

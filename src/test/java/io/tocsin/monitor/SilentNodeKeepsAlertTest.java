@@ -310,9 +310,9 @@ class SilentNodeKeepsAlertTest extends SharedRulesFixture {
     }
 
     @Test
-    void warningsAndAlertsOfOtherSystemsEndAfterADay() {
-        fixture.put(0, new ExternalAlert(head("n1"), "sent", Severity.CRITICAL, "broken", Map.of(), null, false));
-        fixture.put(0, new ExternalAlert(head("n2"), "sent", Severity.CRITICAL, "broken", Map.of(), null, false));
+    void warningsEndAfterADayAlsoThoseOfOtherSystems() {
+        fixture.put(0, new ExternalAlert(head("n1"), "sent", Severity.WARNING, "broken", Map.of(), null, false));
+        fixture.put(0, new ExternalAlert(head("n2"), "sent", Severity.WARNING, "broken", Map.of(), null, false));
         report(30, "warning", 1);
         report(30, "any", 1);
         pass(DAY + 60);

@@ -47,6 +47,9 @@ final class AlertPayload {
     /** Webhooks repeat an alert every 4 hours by default and do not say how often. */
     private static final Duration WEBHOOK_REPEATED_WITHIN = Duration.ofHours(12);
 
+    /** A webhook sends the end of a heartbeat once. The heartbeat is silent after this time, as if it had come directly. */
+    private static final Duration END_VALID_FOR = Duration.ofMinutes(1);
+
     /** Annotations that are the message, in this order. */
     private static final List<String> MESSAGE = List.of("summary", "description", "message");
 
@@ -126,7 +129,10 @@ final class AlertPayload {
                 }
                 ExternalAlert read = (ExternalAlert) decoded(message(alert, webhook, grafana), now);
                 ExternalAlert judged = judged(read, alert, webhook != null, now);
-                accepted.addAll(heartbeats.contains(judged.alertType()) ? heartbeat(judged, now) : List.of(judged));
+                accepted.addAll(
+                        heartbeats.contains(judged.alertType())
+                                ? heartbeat(judged, webhook != null, now)
+                                : List.of(judged));
             } catch (InvalidMessage wrong) {
                 rejected.add(new Rejected(i, wrong.getMessage()));
             }
@@ -185,7 +191,7 @@ final class AlertPayload {
      * What an alert that fires all the time says: a health check of the Prometheus that sends it. A webhook says that it has
      * ended if it does not arrive there any more. The alert itself ends, as it was one before its name was configured.
      */
-    private List<Telemetry> heartbeat(ExternalAlert alert, Instant now) {
+    private List<Telemetry> heartbeat(ExternalAlert alert, boolean webhook, Instant now) {
         ExternalAlert end = alert.posted(alert.head(), true, alert.posting().with(List.of()));
         if (alert.posting().senders().stream().anyMatch(Posting.Sender::doubted)) {
             return List.of(end);
@@ -195,14 +201,19 @@ final class AlertPayload {
                 .filter(one -> !one.isEmpty())
                 .findFirst()
                 .orElse("prometheus");
-        JsonObject details = new JsonObject().put(UnknownImpact.MONITORING_SYSTEM, true);
+        JsonObject details = new JsonObject()
+                .put(UnknownImpact.MONITORING_SYSTEM, true)
+                .put(
+                        UnknownImpact.PARTNERS,
+                        Repetitions.identity("", alert.key()).toString());
+        Duration ttl = webhook && alert.ended() ? END_VALID_FOR : alert.head().ttl();
         JsonObject check = new JsonObject()
                 .put("type", HealthCheck.TYPE)
                 .put("cluster", alert.cluster())
                 .put("node", sender)
                 .put("check_name", name)
                 .put("details", details)
-                .put("ttl", alert.head().ttl().toSeconds() + "s");
+                .put("ttl", ttl.toSeconds() + "s");
         if (alert.ended()) {
             check.put("result", CheckResult.FAIL.wire())
                     .put("error", sender + " does not send its alert " + name + " any more");

@@ -25,7 +25,8 @@ import java.util.function.UnaryOperator;
 
 /** The cases in which a critical alert may stay without a message of its own. {@code notification-stages.md} gives the reason for each. */
 public final class PromiseExceptions {
-    private static final Set<String> LOSSES = Set.of("node_failure", "node_silent");
+    private static final String SILENT = "node_silent";
+    private static final Set<String> LOSSES = Set.of("node_failure", SILENT);
 
     private final SessionView session;
     private final Function<String, Life> open;
@@ -107,6 +108,8 @@ public final class PromiseExceptions {
                 || cause.node() != null
                         && LOSSES.contains(alert.alertType())
                         && alert.labels().containsKey("behind")
+                // what one Prometheus has reported
+                || cause.alertType().equals(SILENT) && alert.alertType().equals(SILENT)
                 || cause.alertType().equals(SilenceIndex.QUORUM_LOST)
                 || session.concluded().inhibits(cause.id(), alert.id())
                 || !session.concluded().linkRules(alert.id(), cause.id()).stream()
