@@ -14,7 +14,6 @@ import io.tocsin.bus.Address;
 import io.tocsin.bus.LocalCodec;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.bus.TelemetryBatch;
-import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.checkin.CheckInSettings;
 import io.tocsin.collect.part.CollectPart;
 import io.tocsin.collect.probe.ProbeHistory;
@@ -32,7 +31,6 @@ import io.tocsin.config.reload.RuleReload;
 import io.tocsin.config.reload.RunningAppliance;
 import io.tocsin.connect.Connector;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.engine.CompiledRuleCache;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.membership.ApplianceClock;
@@ -496,7 +494,6 @@ public final class Appliance implements AutoCloseable {
     }
 
     private CollectPart collectors(Routes routes) {
-        SeriesLimit places = capacity.forCollectors();
         var services = new CollectPart.Services(
                 members.ownership(),
                 new CollectPart.Documents(
@@ -507,7 +504,7 @@ public final class Appliance implements AutoCloseable {
                 probeHistory,
                 OlderMembers.of(store, members.ownership()),
                 ports.targets(),
-                SeriesPlaces.of(places::acquire, places::release),
+                capacity.forCollectors(),
                 problems::report,
                 this::timeZone,
                 monitor::silencedUntil,
@@ -560,7 +557,7 @@ public final class Appliance implements AutoCloseable {
                         "store", store.problem().or(store.rewinds()::problem).orElse(null)));
         vertx.setPeriodic(
                 SeriesCapacity.CHECK_EVERY.toMillis(),
-                any -> problems.report("series", capacity.problem(registry, clock.instant())));
+                any -> problems.report("series", capacity.problem(registry, clock.instant()), capacity.isCritical()));
         vertx.setPeriodic(
                 STORE_EVERY.toMillis(),
                 any -> problems.reportNetwork(members.ownership().sharing()));

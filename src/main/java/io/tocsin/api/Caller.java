@@ -8,6 +8,7 @@ import io.tocsin.api.answer.Responder;
 import io.tocsin.bus.Failure;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.notify.Answer;
+import io.tocsin.serve.ClientAddress;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.RequestParameters;
 import io.tocsin.silence.AccountScope;
@@ -43,6 +44,7 @@ final class Caller {
     static Caller begin(RoutingContext ctx, TrustedProxies proxies) {
         Caller caller = new Caller(proxies.client(ctx.request()), proxies.isHttps(ctx.request()));
         ctx.put(KEY, caller);
+        ClientAddress.set(ctx, caller.client);
         ctx.response().putHeader("X-Request-Id", caller.request);
         return caller;
     }

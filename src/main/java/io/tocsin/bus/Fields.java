@@ -88,7 +88,7 @@ final class Fields {
         if (!(value instanceof String text)) {
             throw wrong(field, "text");
         }
-        return stored ? text : FreeForm.text(where + "." + field, text);
+        return stored ? Text.shared(text) : FreeForm.text(where + "." + field, text);
     }
 
     /** A required number. */

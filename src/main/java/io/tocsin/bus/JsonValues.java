@@ -35,7 +35,8 @@ final class JsonValues {
     /** A copy with names as text. */
     static Map<String, Object> map(Map<?, ?> map) {
         Map<String, Object> copy = new LinkedHashMap<>();
-        map.forEach((name, value) -> copy.put(String.valueOf(name), of(value)));
+        map.forEach((name, value) ->
+                copy.put(String.valueOf(name), value instanceof String text ? Text.shared(text) : of(value)));
         return copy;
     }
 

@@ -1,5 +1,6 @@
 package io.tocsin.bus;
 
+import io.tocsin.model.Text;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,7 +34,7 @@ public final class LabelsJson {
 
     static Map<String, String> labels(Map<?, ?> json) {
         Map<String, String> labels = new HashMap<>();
-        json.forEach((name, value) -> labels.put(name.toString(), String.valueOf(value)));
+        json.forEach((name, value) -> labels.put(name.toString(), Text.shared(String.valueOf(value))));
         return Map.copyOf(labels);
     }
 }

@@ -87,7 +87,7 @@ record NameChecks(String where, boolean stored) {
             Object text = JsonValues.of(label);
             String path = field + "." + Text.cut(name, 40);
             if (text instanceof String string) {
-                read.put(name, stored ? string : label(path, string));
+                read.put(name, stored ? Text.shared(string) : label(path, string));
             } else if (text != null) {
                 throw Fields.wrong(where, path, "text", text);
             }

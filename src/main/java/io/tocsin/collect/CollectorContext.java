@@ -2,6 +2,7 @@ package io.tocsin.collect;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.membership.WorkSharing;
+import io.tocsin.model.Budget;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.BodyLimit;
@@ -21,6 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param bodyBytes the bytes of all bodies that are being read or decoded, at most {@link BodyLimit#MOST_HELD}
  * @param overload counts what this process was too slow for
  * @param sharing moves targets and queries to a member that reaches them
+ * @param budget for what is kept of all input; takes note of refusals
  */
 public record CollectorContext(
         String cluster,
@@ -29,7 +31,8 @@ public record CollectorContext(
         MeterRegistry registry,
         AtomicLong bodyBytes,
         OverloadAlert overload,
-        WorkSharing sharing) {
+        WorkSharing sharing,
+        Budget budget) {
 
     /** Without bodies yet, and without other members. */
     public CollectorContext(String cluster, String node, TimerClock clock, MeterRegistry registry) {
@@ -39,7 +42,12 @@ public record CollectorContext(
     /** Without bodies yet. */
     public CollectorContext(
             String cluster, String node, TimerClock clock, MeterRegistry registry, WorkSharing sharing) {
-        this(cluster, node, clock, registry, new AtomicLong(), new OverloadAlert(), sharing);
+        this(cluster, node, clock, registry, new AtomicLong(), new OverloadAlert(), sharing, Budget.unlimited());
+    }
+
+    /** The same within a budget. */
+    public CollectorContext within(Budget other) {
+        return new CollectorContext(cluster, node, clock, registry, bodyBytes, overload, sharing, other);
     }
 
     /** Who observes nodes from here: this host, or all members as one. */

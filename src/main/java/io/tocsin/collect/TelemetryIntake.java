@@ -6,6 +6,7 @@ import io.tocsin.bus.Decoded;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.InvalidMessage;
 import io.tocsin.bus.TelemetryBatch;
+import io.tocsin.model.Budget;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Telemetry;
 import io.tocsin.serve.HttpFault;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
@@ -58,8 +60,9 @@ public final class TelemetryIntake {
     private static final String TOO_MANY =
             "cluster: the limit of monitored clusters is reached (telemetry.max_clusters), and this is a new one";
 
-    private static final String TOO_MANY_SERIES =
-            "series: the limit is reached (telemetry.max_series, or the heap is nearly full), and this is a new one";
+    /** Why a message is rejected for which there is no room. */
+    public static final String TOO_MANY_SERIES =
+            "series: the limit is reached (telemetry.max_series, or the share of the heap for one name or sender), and this is a new one";
 
     /** An intake has no sampling interval, so it reports its own health at this one. */
     private static final Duration HEALTH_EVERY = Duration.ofSeconds(20);
@@ -142,6 +145,32 @@ public final class TelemetryIntake {
                 .onSuccess(this::decoded)
                 .onFailure(this::undecodable)
                 .compose(this::evaluate);
+    }
+
+    /**
+     * Accepts the body of a request, within a {@link RequestBudget}. If it or some of its series find no room, an alert names the sender.
+     *
+     * @param sender its address
+     * @param bodyBytes as it was received
+     * @see #take(Function, boolean)
+     */
+    public Future<Decoded> take(
+            String sender, int bodyBytes, boolean large, BiFunction<Instant, RequestBudget, Decoded> decoder) {
+        RequestBudget budget = new RequestBudget(collector.bodyBytes(), bodyBytes);
+        return take(now -> decoder.apply(now, budget), large).andThen(done -> {
+            budget.release();
+            if (done.cause() instanceof HttpFault refusal && RequestBudget.TOO_LARGE.equals(refusal.reason())) {
+                noteRefusal("requests that are too large to decode", sender);
+            } else if (done.succeeded()
+                    && done.result().rejected().stream().anyMatch(one -> TOO_MANY_SERIES.equals(one.error()))) {
+                noteRefusal(null, sender);
+            }
+        });
+    }
+
+    private void noteRefusal(String what, String sender) {
+        String from = sender + " by " + source;
+        collector.budget().refused(what + from, () -> new Budget.Refusal(what, from, false));
     }
 
     /** Counts a body that was refused before it was decoded. */

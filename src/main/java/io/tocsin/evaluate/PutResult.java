@@ -8,7 +8,7 @@ public enum PutResult {
     AGAIN,
     /** Dropped: its series has a newer reading. */
     OLDER,
-    /** Dropped: it begins a series, and {@link SeriesLimit} allows no more. */
+    /** Dropped: it begins a series or makes one larger, and {@link SeriesRoom} has no room for that. */
     FULL,
     /** Held back: a report of the health of a cluster, while other nodes keep reporting a worse one. */
     SUPERSEDED

@@ -151,7 +151,7 @@ public final class RuleSession implements AutoCloseable {
             return end(series, alert);
         }
         if (series == null) {
-            if (!settings.limit().acquire()) {
+            if (!facts.series().room().begin(reading)) {
                 facts.refused(reading);
                 return PutResult.FULL;
             }
@@ -170,6 +170,9 @@ public final class RuleSession implements AutoCloseable {
             }
             if (series.hasReturned && facts.takeCopy(series, reading)) {
                 return PutResult.TAKEN;
+            }
+            if (!facts.series().room().admits(series.reading, reading)) {
+                return PutResult.FULL;
             }
             if (!series.fresh && facts.isHistory(reading, clock.getCurrentTime())) {
                 facts.renewStale(series, reading);
@@ -392,6 +395,7 @@ public final class RuleSession implements AutoCloseable {
     @Override
     public void close() {
         settings.limit().release(facts.series().size());
+        facts.series().room().close();
         facts.windows().limits().releaseAll();
         session.dispose();
     }

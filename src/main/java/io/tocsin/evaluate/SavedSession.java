@@ -23,7 +23,8 @@ public final class SavedSession {
 
     /** Restores a stored reading as stale, unless its series is known. */
     public void restore(Reading reading, Instant now) {
-        if (!session.view().lookup().contains(reading.key()) && settings.limit().acquire()) {
+        if (!session.view().lookup().contains(reading.key())
+                && facts.series().room().restore(reading)) {
             facts.restore(reading, now);
         }
     }
@@ -77,7 +78,7 @@ public final class SavedSession {
             if (!reading.fresh() && !expires) {
                 restore(reading, session.now());
             } else if (!session.view().lookup().contains(reading.key())
-                    && settings.limit().acquire()) {
+                    && facts.series().room().restore(reading)) {
                 // a stale one goes the way that it went before, which leaves its trend and windows as stale facts
                 Series series = facts.resume(reading);
                 facts.windows().add(series);

@@ -79,6 +79,9 @@ final class Series extends ReadingFact implements ExpiryWheel.Target, SeriesMap.
     /** Whether it only shows a packed series, so that a change would be lost; see {@link SeriesMap#unpack}. */
     boolean isCopy;
 
+    /** The reading by which it counts in the {@link SeriesRoom}; null until it is added. */
+    Reading counted;
+
     boolean fresh;
 
     /** Whether it has had a fresh reading in this session. */

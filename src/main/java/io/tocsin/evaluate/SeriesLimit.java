@@ -1,57 +1,68 @@
 package io.tocsin.evaluate;
 
-import java.util.function.BooleanSupplier;
+import io.tocsin.model.Budget;
 
-/**
- * Bounds the number of series that all sessions of this process, or all of its collectors, hold together. While memory is low,
- * there are no more than there were then: a new one may follow for each that ends. Thread-safe.
- */
+/** Bounds the number of series that all sessions of this process hold together, and has the budget for their bytes. Thread-safe. */
 public final class SeriesLimit {
+    /** Urgent series may exceed the limit by one in so many. */
+    private static final int RESERVE_PARTS = 20;
+
     private final SeriesLimit parent;
     private final int max;
-    private final BooleanSupplier memoryLow;
+    private final Budget budget;
     private int held;
-
-    /** The most at present. */
-    private int most;
-
     private boolean released;
 
-    /** At most so many series. */
+    /** At most so many series, of any size. */
     public SeriesLimit(int max) {
-        this(max, () -> false);
+        this(max, Budget.unlimited());
     }
 
-    /** At most so many series, and no new ones while memory is low. */
-    public SeriesLimit(int max, BooleanSupplier memoryLow) {
-        this(null, max, memoryLow);
+    /** At most so many series, within a budget. */
+    public SeriesLimit(int max, Budget budget) {
+        this(null, max, budget);
     }
 
-    private SeriesLimit(SeriesLimit parent, int max, BooleanSupplier memoryLow) {
+    private SeriesLimit(SeriesLimit parent, int max, Budget budget) {
         this.parent = parent;
         this.max = max;
-        this.memoryLow = memoryLow;
-        this.most = max;
+        this.budget = budget;
     }
 
     /** The same limit for some of the sessions, whose series can be released together. */
     public SeriesLimit share() {
-        return new SeriesLimit(this, max, () -> false);
+        return new SeriesLimit(this, max, budget.part());
     }
 
     /** Releases, once and for all, what a {@link #share} holds: for sessions whose thread cannot do so any more. */
     public synchronized void releaseAll() {
         released = true;
         parent.release(held);
+        budget.releaseAll();
+    }
+
+    Budget budget() {
+        return budget;
     }
 
     /** Takes the place of one series; false if there is none left. */
-    public synchronized boolean acquire() {
-        if (parent != null && !released ? !parent.acquire() : held >= mostNow()) {
+    public boolean acquire() {
+        return acquire(false);
+    }
+
+    synchronized boolean acquire(boolean urgent) {
+        if (parent != null && !released ? !parent.acquire(urgent) : left(urgent) <= 0) {
             return false;
         }
         held++;
         return true;
+    }
+
+    /** How many places are left. */
+    synchronized long left(boolean urgent) {
+        return parent != null && !released
+                ? parent.left(urgent)
+                : (long) max - held + (urgent ? max / RESERVE_PARTS : 0);
     }
 
     /** How many places are taken. */
@@ -59,18 +70,9 @@ public final class SeriesLimit {
         return held;
     }
 
-    /** Whether there are as many series as may ever be; if not, only memory keeps new ones out. */
+    /** Whether there are as many series as may ever be; if not, only the budget keeps new ones out. */
     public synchronized boolean isReached() {
         return held >= max;
-    }
-
-    private int mostNow() {
-        if (!memoryLow.getAsBoolean()) {
-            most = max;
-        } else if (most == max) {
-            most = Math.min(max, held);
-        }
-        return most;
     }
 
     /** Gives the places of some series back. */

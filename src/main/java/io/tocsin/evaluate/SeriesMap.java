@@ -27,6 +27,7 @@ public final class SeriesMap {
     private final Map<String, Series> series = new LinkedHashMap<>();
     private final UnreadSeries packed;
     private final ExpiryWheel expiries;
+    private final SeriesRoom room;
     private final LastingReadings lasting = new LastingReadings(series::get);
     private final List<String> removed = new ArrayList<>();
 
@@ -63,6 +64,7 @@ public final class SeriesMap {
     SeriesMap(SessionSettings settings, ExpiryWheel expiries) {
         this.packed = new UnreadSeries(settings, expiries);
         this.expiries = expiries;
+        this.room = new SeriesRoom(settings.limit());
     }
 
     /** The series of a key, or a copy of it if it is packed; null if there is none. */
@@ -123,6 +125,7 @@ public final class SeriesMap {
     private Series unpack(Row row, String key) {
         Series one = row.page().copy(row.row(), key);
         one.isCopy = false;
+        one.counted = one.reading;
         if (row.page().isChanged(row.row())) {
             markChanged(one);
         }
@@ -164,9 +167,12 @@ public final class SeriesMap {
     void add(Series one) {
         one.number = nextNumber++;
         series.put(one.key, one);
+        one.counted = one.reading;
+        room.add(one.counted);
     }
 
     void remove(Series one) {
+        room.remove(one.counted);
         lasting.touch(one);
         drop(one);
         removed.add(one.key);
@@ -184,11 +190,16 @@ public final class SeriesMap {
         series.remove(one.key);
         removed.add(one.key);
         one.key = key;
+        room.remove(one.counted);
         add(one);
     }
 
     /** Notes that a series has another reading. */
     void markChanged(Series one) {
+        if (one.counted != null) {
+            room.renew(one.counted, one.reading);
+            one.counted = one.reading;
+        }
         lasting.touch(one);
         if (changed != null && !one.changed) {
             one.changed = true;
@@ -267,6 +278,10 @@ public final class SeriesMap {
     /** The rows of all other series. */
     Stream<Row> packed() {
         return UnreadSeries.rows(packed.pages());
+    }
+
+    SeriesRoom room() {
+        return room;
     }
 
     LastingReadings lasting() {

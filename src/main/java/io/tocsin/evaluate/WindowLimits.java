@@ -1,12 +1,13 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.model.Footprint;
 import io.tocsin.model.Limit;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * Bounds the windows and groups of a session, and knows which patterns miss some because of that. Each also takes the place of one
- * series in the {@link SeriesLimit}, so that none begins while the heap is nearly full.
+ * series in the {@link SeriesLimit}, and its bytes in the budget.
  */
 public final class WindowLimits {
     @Limit("windows and groups of totals of a monitored cluster")
@@ -39,11 +40,12 @@ public final class WindowLimits {
         } else if (held >= MAX_WINDOWS) {
             reason = "the cluster has " + MAX_WINDOWS
                     + " windows and groups already; narrow the rule with where, or use a total";
-        } else if (!places.acquire()) {
+        } else if (places.budget().free(false) < Footprint.FACT || !places.acquire()) {
             reason =
                     "each window or group counts as a series, and telemetry.max_series is reached or the heap is nearly full";
         } else {
             held++;
+            places.budget().add(Footprint.FACT);
             return true;
         }
         report(of.spec.toString(), "the " + of.spec + " leaves series out: " + reason, until);
@@ -53,10 +55,12 @@ public final class WindowLimits {
     void release() {
         held--;
         places.release(1);
+        places.budget().add(-Footprint.FACT);
     }
 
     void releaseAll() {
         places.release(held);
+        places.budget().add((long) -held * Footprint.FACT);
         held = 0;
     }
 

@@ -10,6 +10,7 @@
  *       {@link SessionRemoval}, {@link SessionRouting} and {@link NodeUpdates} are the parts for their own few callers.
  *   <li>{@link SessionFacts} keeps the facts of a session. {@link SeriesMap} has its series, and packs those that no rule reads
  *       into {@link UnreadSeries}. {@link SeriesGrowth} counts those that other rules would begin to read.
+ *   <li>{@link SeriesRoom} decides whether there is room for a new series, and which ones may use the reserve.
  *   <li>{@link TrendWindow} computes the mean, deviation and slope of a trend.
  *   <li>{@link StateBlocks} divides the state that outlasts a restart into blocks, and {@link Savable} is one piece of
  *       it.

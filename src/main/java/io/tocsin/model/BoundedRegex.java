@@ -3,6 +3,7 @@ package io.tocsin.model;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import java.lang.ref.SoftReference;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -22,10 +23,34 @@ public final class BoundedRegex {
     /** Holds one call for each state of the largest expression. */
     private static final long DEEP_STACK_BYTES = 64L << 20;
 
-    private final Pattern pattern;
+    /** A larger expression takes hundreds of kilobytes or more, so it stays compiled only while it is used and there is room. */
+    private static final int KEPT_SIZE = 2000;
+
+    private final String expression;
+    private final int instructions;
+    private final Pattern kept;
+    private volatile SoftReference<Pattern> large = new SoftReference<>(null);
 
     private BoundedRegex(Pattern pattern) {
-        this.pattern = pattern;
+        this.expression = pattern.pattern();
+        this.instructions = pattern.programSize();
+        this.kept = instructions <= KEPT_SIZE ? pattern : null;
+    }
+
+    /** The characters of an expression when its repetitions are written out, without compiling it; 0 if it is too long or too large. */
+    public static long size(String expression) {
+        long size =
+                expression.length() > MAX_LENGTH ? 0 : RegexScan.of(expression).size();
+        return size > MAX_SIZE ? 0 : size;
+    }
+
+    private Pattern pattern() {
+        Pattern pattern = kept == null ? large.get() : kept;
+        if (pattern == null) {
+            pattern = Pattern.compile(expression, Pattern.DOTALL);
+            large = new SoftReference<>(pattern);
+        }
+        return pattern;
     }
 
     /**
@@ -58,12 +83,12 @@ public final class BoundedRegex {
 
     /** The size of the compiled expression, which is the most steps that matching takes for one character. */
     public int instructions() {
-        return pattern.programSize();
+        return instructions;
     }
 
     /** Whether the expression matches all of a text. */
     public boolean matches(String text) {
-        return withEnoughStack(() -> pattern.matches(text));
+        return withEnoughStack(() -> pattern().matches(text));
     }
 
     /**
@@ -73,7 +98,7 @@ public final class BoundedRegex {
      */
     public int startOfFirstGroup(String text) {
         return withEnoughStack(() -> {
-            Matcher match = pattern.matcher(text);
+            Matcher match = pattern().matcher(text);
             return match.matches() ? match.start(1) : -1;
         });
     }
@@ -102,6 +127,6 @@ public final class BoundedRegex {
     /** The expression as it was written. */
     @Override
     public String toString() {
-        return pattern.pattern();
+        return expression;
     }
 }

@@ -131,7 +131,7 @@ public record Posting(
             return null;
         }
         Map<String, String> labels = new TreeMap<>();
-        entries.forEach((name, value) -> labels.put(String.valueOf(name), String.valueOf(value)));
+        entries.forEach((name, value) -> labels.put(String.valueOf(name), Text.shared(String.valueOf(value))));
         return labels;
     }
 

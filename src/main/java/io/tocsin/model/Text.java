@@ -18,6 +18,11 @@ public final class Text {
 
     private Text() {}
 
+    /** An equal text that others may have too. A stored alert has its long texts several times, and would keep each copy. */
+    public static String shared(String text) {
+        return text.length() > 100 ? text.intern() : text;
+    }
+
     /**
      * The text with every character made visible that could control a terminal, break a line or change the reading
      * order: C0 and C1 controls, DEL, line and paragraph separators, bidirectional and zero-width characters, lone

@@ -23,6 +23,8 @@
  *       {@link Episode} joins the alerts of a problem that comes and goes.
  *   <li>{@link FailedNode} recognizes an alert that names a {@code failed_node}.
  *   <li>{@link Headline} is the one line that names an alert on a locked phone.
+ *   <li>{@link Budget} bounds the bytes that are kept of all input, {@link Shares} divides it among names and senders, and
+ *       {@link Footprint} estimates the bytes of a series.
  *   <li>{@link Limit} marks a constant as one of the documented limits.
  * </ul>
  */

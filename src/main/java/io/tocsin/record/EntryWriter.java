@@ -37,6 +37,11 @@ final class EntryWriter {
         return telemetry.templates();
     }
 
+    /** The characters of their names and labels. */
+    long characters() {
+        return strings.characters();
+    }
+
     void write(RecordingEntry entry) {
         if (entry instanceof RecordingEntry.Put put) {
             begin(PUT, put);

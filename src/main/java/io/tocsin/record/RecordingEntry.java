@@ -2,6 +2,7 @@ package io.tocsin.record;
 
 import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.Footprint;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
 import io.tocsin.store.ClusterSnapshot;
@@ -21,7 +22,7 @@ public sealed interface RecordingEntry {
         return null;
     }
 
-    /** How much it counts for the limit of the recorder's queue, in readings. */
+    /** How much it counts for the limit of the recorder's queue, in readings of an ordinary size. */
     default int weight() {
         return 1;
     }
@@ -110,7 +111,11 @@ public sealed interface RecordingEntry {
 
         @Override
         public int weight() {
-            return 1 + batch.size();
+            long excess = 0;
+            for (Telemetry one : batch) {
+                excess += Footprint.excess(one);
+            }
+            return (int) (1 + batch.size() + excess / Footprint.SERIES);
         }
     }
 

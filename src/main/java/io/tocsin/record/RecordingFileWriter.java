@@ -23,6 +23,9 @@ final class RecordingFileWriter implements AutoCloseable {
     private static final int FRAME_BYTES = 256 << 10;
     private static final int MAX_SERIES = 2_000_000;
 
+    /** More than the labels of all series that the heap has room for, so that only those which come and go end a file. */
+    private static final long MAX_CHARACTERS = Runtime.getRuntime().maxMemory() / 6;
+
     private final Path path;
     private final WritableByteChannel channel;
     private final EntryWriter entries = new EntryWriter();
@@ -107,7 +110,7 @@ final class RecordingFileWriter implements AutoCloseable {
 
     /** Whether the next file should begin, since each series takes memory while its file is written. */
     boolean hasTooManySeries() {
-        return entries.series() > MAX_SERIES;
+        return entries.series() > MAX_SERIES || entries.characters() > MAX_CHARACTERS;
     }
 
     /** Writes the buffered entries as a frame. */

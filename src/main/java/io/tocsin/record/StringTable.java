@@ -17,6 +17,12 @@ final class StringTable {
 
     private final Map<String, Integer> numbers = new HashMap<>();
     private final List<String> strings = new ArrayList<>();
+    private long characters;
+
+    /** The characters of the strings that were written, which are kept until the file ends. */
+    long characters() {
+        return characters;
+    }
 
     void write(BinaryWriter out, String string) {
         if (string == null) {
@@ -28,6 +34,7 @@ final class StringTable {
             out.writeVarint(number);
         } else if (numbers.size() < MAX_STRINGS) {
             numbers.put(string, numbers.size() + FIRST_NUMBER);
+            characters += string.length();
             out.writeByte(ADDED);
             out.writeText(string);
         } else {

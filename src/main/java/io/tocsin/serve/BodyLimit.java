@@ -16,6 +16,12 @@ public record BodyLimit(int bytes, String setting, AtomicLong held, boolean keep
     public static final long MOST_HELD =
             Math.max(64L * 1024 * 1024, Runtime.getRuntime().maxMemory() / 8);
 
+    /** A request that takes no more than this may use a reserve, so that large ones cannot keep an alert out. */
+    public static final int SMALL = 1024 * 1024;
+
+    /** The same as {@link #MOST_HELD}, with that reserve. */
+    public static final long MOST_WITH_RESERVE = MOST_HELD + MOST_HELD / 16;
+
     @Limit("bytes of the body of a command")
     private static final int COMMAND_BYTES = 64 * 1024;
 
@@ -42,17 +48,18 @@ public record BodyLimit(int bytes, String setting, AtomicLong held, boolean keep
     /**
      * Counts more bytes as held, until they are released.
      *
+     * @param ofRequest the bytes of its request, with these
      * @throws HttpFault with status 503 if too many are
      */
-    public void hold(int more) {
-        if (held != null && held.addAndGet(more) > MOST_HELD) {
+    public void hold(long more, long ofRequest) {
+        if (held != null && held.addAndGet(more) > (ofRequest > SMALL ? MOST_HELD : MOST_WITH_RESERVE)) {
             release(more);
             throw new HttpFault(503, "full", "too many bodies are being read; try again in a second");
         }
     }
 
     /** Ends {@link #hold}. */
-    public void release(int fewer) {
+    public void release(long fewer) {
         if (held != null) {
             held.addAndGet(-fewer);
         }

@@ -96,7 +96,7 @@ public final class RequestBody {
         int excess = read.length() + chunk.length() - limit.bytes();
         if (excess <= 0) {
             try {
-                limit.hold(chunk.length());
+                limit.hold(chunk.length(), read.length() + chunk.length());
                 read.appendBuffer(chunk);
             } catch (HttpFault full) {
                 whole.fail(full);

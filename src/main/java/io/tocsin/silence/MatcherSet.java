@@ -121,6 +121,15 @@ public final class MatcherSet {
         return new MatcherSet(List.copyOf(compiled));
     }
 
+    /** The {@linkplain BoundedRegex#size sizes} of the expressions that compiling some matchers would make, in sum. */
+    public static long size(List<LabelMatcher> matchers) {
+        return matchers.stream()
+                .filter(matcher ->
+                        matcher.isRegex() && !TEXTS.matcher(matcher.value()).matches())
+                .mapToLong(matcher -> BoundedRegex.size(matcher.value()))
+                .sum();
+    }
+
     /**
      * Whether a matcher has an expression that is accepted only since repetitions in a row are added up, such as that of a UUID. An
      * older member that finds one in a stored silence stops updating all of its silences.

@@ -10,6 +10,7 @@ import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Budget;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.MonitorFixture;
@@ -133,7 +134,7 @@ public abstract class EndOfSeriesCases {
                         exporters,
                         Set.of(),
                         1000,
-                        SeriesPlaces.UNLIMITED,
+                        Budget.unlimited(),
                         new SimpleMeterRegistry()),
                 MonitorFixture.at(second));
     }

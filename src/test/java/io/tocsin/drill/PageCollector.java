@@ -12,7 +12,6 @@ import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.IntakeVerticle;
 import io.tocsin.collect.Protocol;
-import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.SourceSettings;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
@@ -27,6 +26,7 @@ import io.tocsin.config.Overrides;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.model.BoundedMap;
+import io.tocsin.model.Budget;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Telemetry;
@@ -138,7 +138,7 @@ final class PageCollector implements AutoCloseable {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         CollectorContext context = new CollectorContext("tocsin", "monitor", clock, registry);
         MetricsMapper mapper = new MetricsMapper(
-                sources.mapping(), sources.exporters(), Set.of(), 100_000, SeriesPlaces.UNLIMITED, registry);
+                sources.mapping(), sources.exporters(), Set.of(), 100_000, Budget.unlimited(), registry);
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
         vertx.eventBus().<TelemetryBatch>localConsumer(Address.INTAKE, message -> {
             message.reply(null);

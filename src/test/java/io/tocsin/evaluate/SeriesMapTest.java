@@ -2,7 +2,10 @@ package io.tocsin.evaluate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.model.Head;
+import io.tocsin.model.Metric;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -10,12 +13,19 @@ class SeriesMapTest {
     private final SeriesMap map = new SeriesMap(
             new SessionSettings("c", null, Duration.ofMinutes(1), Duration.ofDays(1), new SeriesLimit(10)),
             new ExpiryWheel());
-    private final Series first = new Series("c|metric|n1|load");
-    private final Series second = new Series("c|metric|n2|load");
-    private final Series third = new Series("c|metric|n3|load");
+    private final Series first = load("n1");
+    private final Series second = load("n2");
+    private final Series third = load("n3");
 
     SeriesMapTest() {
         List.of(first, second, third).forEach(map::add);
+    }
+
+    private static Series load(String node) {
+        Metric reading = new Metric(Head.of("c", node, Instant.EPOCH, null), "load", 1);
+        Series series = new Series(reading.key());
+        series.take(reading, Duration.ofMinutes(1));
+        return series;
     }
 
     /** Looks series up with keys that are equal, but not the same objects. */
@@ -41,7 +51,7 @@ class SeriesMapTest {
         lookUp(first);
         assertThat(map.ofNextReading(second.key)).isNull();
 
-        Series again = new Series(second.key);
+        Series again = load("n2");
         map.add(again);
         assertThat(lookUp(first, second, third, first, second)).containsExactly(first, again, third, first, again);
     }

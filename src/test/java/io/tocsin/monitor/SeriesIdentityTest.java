@@ -13,6 +13,7 @@ import io.tocsin.evaluate.TransientNodeSettings;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Budget;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
@@ -221,7 +222,7 @@ class SeriesIdentityTest extends SharedRulesFixture {
     void alertStaysOpenWhileThereIsNoMemoryForTheSeriesThatContinuesIt() {
         AtomicBoolean memoryLow = new AtomicBoolean();
         fixture.close();
-        fixture = new MonitorFixture(rules, new SeriesLimit(1000, memoryLow::get));
+        fixture = new MonitorFixture(rules, new SeriesLimit(1000, new Budget(1 << 20, 0, memoryLow::get)));
         fixture.put(0, ofVersion("1", 0, 900, Set.of()));
         String id = fixture.alert("slow").id();
         fixture.acknowledge(1, id, null);
@@ -326,7 +327,7 @@ class SeriesIdentityTest extends SharedRulesFixture {
     void endOfAnAlertOfAnotherSystemCountsWithoutMemoryForItsSeries() {
         AtomicBoolean memoryLow = new AtomicBoolean();
         fixture.close();
-        fixture = new MonitorFixture(rules, new SeriesLimit(1000, memoryLow::get));
+        fixture = new MonitorFixture(rules, new SeriesLimit(1000, new Budget(1 << 20, 0, memoryLow::get)));
         fixture.put(0, raid(head("n1", 0, Map.of()), false));
         memoryLow.set(true);
         fixture.restart(10);

@@ -9,6 +9,7 @@ import io.tocsin.collect.Protocol;
 import io.tocsin.collect.Protocol.Endpoint;
 import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.serve.BodyLimit;
+import io.tocsin.serve.ClientAddress;
 import io.tocsin.serve.ErrorForm;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.Responses;
@@ -61,7 +62,14 @@ public final class AlertmanagerProtocol {
     }
 
     private static Protocol.Decoder decoder(TelemetryIntake intake, BiFunction<Buffer, Instant, Decoded> reader) {
-        return ctx -> body -> intake.take(now -> reader.apply(body, now), body.length() > TelemetryIntake.LARGE_BODY)
+        return ctx -> body -> intake.take(
+                        ClientAddress.of(ctx),
+                        body.length(),
+                        body.length() > TelemetryIntake.LARGE_BODY,
+                        (now, budget) -> {
+                            budget.json(body.getBytes());
+                            return reader.apply(body, now);
+                        })
                 .onSuccess(decoded -> {
                     if (decoded.rejected().isEmpty()) {
                         Responses.empty(ctx, 200);

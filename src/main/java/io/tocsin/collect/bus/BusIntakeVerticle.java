@@ -11,6 +11,7 @@ import io.tocsin.bus.TelemetryJson.Format;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.model.Limit;
+import io.tocsin.serve.HttpFault;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.buffer.Buffer;
@@ -91,8 +92,11 @@ public final class BusIntakeVerticle extends VerticleBase {
                     new InvalidMessage("body: found " + text.length() + " bytes, at most " + LONGEST + " are allowed"));
         }
         return intake.take(
-                now -> requireMessage(TelemetryJson.decode(text, Format.JSON, now, limits)),
-                text.length() > TelemetryIntake.LARGE_BODY);
+                "an application",
+                text.length(),
+                text.length() > TelemetryIntake.LARGE_BODY,
+                (now, budget) ->
+                        requireMessage(TelemetryJson.decode(budget.json(text.getBytes()), Format.JSON, now, limits)));
     }
 
     private static Decoded requireMessage(Decoded decoded) {
@@ -105,6 +109,8 @@ public final class BusIntakeVerticle extends VerticleBase {
     private static void failed(Message<Object> message, Throwable cause) {
         if (cause instanceof ReplyException reply) {
             message.fail(reply.failureCode(), reply.getMessage());
+        } else if (cause instanceof HttpFault refusal) {
+            message.fail(refusal.status() == Failure.BUSY ? Failure.BUSY : Failure.INVALID, refusal.getMessage());
         } else if (cause instanceof InvalidMessage) {
             message.fail(Failure.INVALID, cause.getMessage());
         } else {

@@ -12,6 +12,7 @@ import io.tocsin.collect.Protocol.Endpoint;
 import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.model.Text;
 import io.tocsin.serve.BodyLimit;
+import io.tocsin.serve.ClientAddress;
 import io.tocsin.serve.ErrorForm;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.Responses;
@@ -84,7 +85,7 @@ public final class TelemetryProtocol {
     private Function<Buffer, Future<?>> accept(RoutingContext ctx) {
         refuseCompressed(ctx.request());
         Format format = format(ctx.request().getHeader("Content-Type"));
-        return body -> take(body, format).transform(taken -> {
+        return body -> take(ClientAddress.of(ctx), body, format).transform(taken -> {
             if (taken.succeeded() && taken.result().getInteger("accepted") > 0) {
                 Responses.json(ctx, 202, taken.result());
             } else if (taken.succeeded()) {
@@ -99,10 +100,12 @@ public final class TelemetryProtocol {
         });
     }
 
-    private Future<JsonObject> take(Buffer body, Format format) {
+    private Future<JsonObject> take(String sender, Buffer body, Format format) {
         Instant now = collector.now();
         Future<JsonObject> forwarded = forwarder == null ? null : forwarder.send(body, format, now);
-        return forwarded == null ? decode(body, format, now) : forwarded.recover(left -> decode(body, format, now));
+        return forwarded == null
+                ? decode(sender, body, format, now)
+                : forwarded.recover(left -> decode(sender, body, format, now));
     }
 
     /** A body that another member forwarded. */
@@ -111,12 +114,14 @@ public final class TelemetryProtocol {
             try {
                 Format format = Format.valueOf(String.valueOf(message.headers().get("format")));
                 Instant at = Instant.parse(String.valueOf(message.headers().get("at")));
-                limit.hold(body.length());
-                decode(body, format, at)
+                limit.hold(body.length(), body.length());
+                decode("another member", body, format, at)
                         .onComplete(done -> limit.release(body.length()))
                         .onSuccess(message::reply)
                         .onFailure(fault -> message.fail(
-                                fault instanceof ReplyException reply ? reply.failureCode() : Failure.INVALID,
+                                fault instanceof ReplyException reply
+                                        ? reply.failureCode()
+                                        : fault instanceof HttpFault refusal ? refusal.status() : Failure.INVALID,
                                 Text.clean(String.valueOf(fault.getMessage()))));
                 return;
             } catch (HttpFault full) {
@@ -131,17 +136,14 @@ public final class TelemetryProtocol {
         message.fail(Failure.INVALID, "expected a body of telemetry with headers format and at");
     }
 
-    private Future<JsonObject> decode(Buffer body, Format format, Instant receivedAt) {
-        return intake.take(
-                        now -> {
-                            Decoded decoded = TelemetryJson.decode(body, format, receivedAt, limits);
-                            if (decoded.accepted().isEmpty()
-                                    && decoded.rejected().isEmpty()) {
-                                throw new InvalidMessage("the body contains no message, at least one is expected");
-                            }
-                            return decoded;
-                        },
-                        body.length() > TelemetryIntake.LARGE_BODY)
+    private Future<JsonObject> decode(String sender, Buffer body, Format format, Instant receivedAt) {
+        return intake.take(sender, body.length(), body.length() > TelemetryIntake.LARGE_BODY, (now, budget) -> {
+                    Decoded decoded = TelemetryJson.decode(budget.json(body.getBytes()), format, receivedAt, limits);
+                    if (decoded.accepted().isEmpty() && decoded.rejected().isEmpty()) {
+                        throw new InvalidMessage("the body contains no message, at least one is expected");
+                    }
+                    return decoded;
+                })
                 .map(Decoded::toJson);
     }
 

@@ -2,7 +2,7 @@ package io.tocsin.collect.metrics;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.collect.SeriesPlaces;
+import io.tocsin.model.Budget;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,20 +18,22 @@ final class GroupRegistry {
     /** The part of the limit below which series that were refused are tried again. */
     private static final double ROOM_BELOW = 0.9;
 
+    private static final int MEMBER_BYTES = 100;
+
     private final Map<Object, SeriesGroup> groups = new ConcurrentHashMap<>();
     private final AtomicInteger series = new AtomicInteger();
     private final AtomicLong nextSweep = new AtomicLong();
     private final int max;
-    private final SeriesPlaces places;
+    private final Budget budget;
     private final Counter refused;
 
     /** Whether a series was refused since there was last room for others. */
     private volatile boolean full;
 
-    /** At most so many series, and no more than there are places. */
-    GroupRegistry(int max, SeriesPlaces places, MeterRegistry registry) {
+    /** At most so many series, and no more than the budget has room for. */
+    GroupRegistry(int max, Budget budget, MeterRegistry registry) {
         this.max = max;
-        this.places = places;
+        this.budget = budget;
         this.refused = registry.counter("tocsin_collect_dropped_total", "source", "metrics", "reason", "max_series");
     }
 
@@ -46,7 +48,7 @@ final class GroupRegistry {
 
     /** Takes the place of one more series in a group; false if there is none left. */
     boolean acquire(SeriesGroup group) {
-        if (series.incrementAndGet() > max || !places.acquire()) {
+        if (series.incrementAndGet() > max || !budget.take(MEMBER_BYTES)) {
             series.decrementAndGet();
             full = true;
             refused.increment();
@@ -59,7 +61,7 @@ final class GroupRegistry {
     /** Gives the place of a series back. */
     void release(SeriesGroup group, boolean last) {
         series.decrementAndGet();
-        places.release(1);
+        budget.add(-MEMBER_BYTES);
         forget(group, last);
     }
 
@@ -86,10 +88,9 @@ final class GroupRegistry {
             return false;
         }
         groups.values().forEach(group -> group.forget(now - FORGOTTEN_AFTER));
-        if (!full || series.get() >= max * ROOM_BELOW || !places.acquire()) {
+        if (!full || series.get() >= max * ROOM_BELOW || budget.free(false) < MEMBER_BYTES) {
             return false;
         }
-        places.release(1);
         full = false;
         return true;
     }

@@ -3,8 +3,8 @@ package io.tocsin.collect.metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.collect.MappingSettings;
-import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.ZfsPools;
+import io.tocsin.model.Budget;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.Head;
 import io.tocsin.model.KeyParts;
@@ -39,7 +39,7 @@ public final class MetricsMapper {
     private final MappingSettings mapping;
     private final Set<String> infoLabels;
     private final int maxSeries;
-    private final SeriesPlaces places;
+    private final Budget budget;
     private final MeterRegistry registry;
     private final ZfsPools pools = new ZfsPools();
     private final SharedValues<String> texts = new SharedValues<>();
@@ -60,7 +60,7 @@ public final class MetricsMapper {
 
     /** With the labels that name clusters and nodes; no exporter is known. */
     public MetricsMapper(MappingSettings mapping) {
-        this(mapping, ExporterSettings.NONE, Set.of(), 1_000_000, SeriesPlaces.UNLIMITED, new SimpleMeterRegistry());
+        this(mapping, ExporterSettings.NONE, Set.of(), 1_000_000, Budget.unlimited(), new SimpleMeterRegistry());
     }
 
     /**
@@ -70,19 +70,19 @@ public final class MetricsMapper {
      * @param exporters how the metrics of known exporters become readings
      * @param infoLabels names of the labels that distinguish no series
      * @param maxSeries the most series of which several make a reading together
-     * @param places for these and for the series that protocols remember
+     * @param budget for these and for the series that protocols remember
      */
     public MetricsMapper(
             MappingSettings mapping,
             ExporterSettings exporters,
             Set<String> infoLabels,
             int maxSeries,
-            SeriesPlaces places,
+            Budget budget,
             MeterRegistry registry) {
         this.mapping = mapping;
         this.infoLabels = Set.copyOf(infoLabels);
         this.maxSeries = maxSeries;
-        this.places = places;
+        this.budget = budget;
         this.registry = registry;
         this.exporters = with(exporters);
         this.ownLabels = new OwnLabels(mapping, name -> this.exporters.names().ownLabels(name));
@@ -92,7 +92,7 @@ public final class MetricsMapper {
         return new Exporters(
                 settings,
                 new MetricNames(settings),
-                new GroupRegistry(maxSeries, places, registry),
+                new GroupRegistry(maxSeries, budget, registry),
                 new Alternatives(),
                 new ProgramIndex(settings.programs()));
     }
@@ -115,8 +115,8 @@ public final class MetricsMapper {
     }
 
     /** For the series that a protocol remembers. */
-    public SeriesPlaces places() {
-        return places;
+    public Budget budget() {
+        return budget;
     }
 
     /** Tells an exporter's own labels from those that name a node or cluster. A protocol asks it before it finds a series. */

@@ -5,7 +5,6 @@ import io.tocsin.bus.Limits;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.IntakeVerticle;
 import io.tocsin.collect.Protocol;
-import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.Stagger;
 import io.tocsin.collect.alertmanager.AlertmanagerProtocol;
 import io.tocsin.collect.bus.BusIntakeVerticle;
@@ -34,6 +33,7 @@ import io.tocsin.connect.ProxySettings;
 import io.tocsin.membership.Feature;
 import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
+import io.tocsin.model.Budget;
 import io.tocsin.model.Finding;
 import io.tocsin.model.RuleCoverage;
 import io.tocsin.monitor.registry.Step;
@@ -101,7 +101,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
      * @param history keeps the results of probes; it is closed with this part
      * @param older the members of earlier releases, beside which no query runs
      * @param targets where the API asks for the list of scrape targets
-     * @param places bounds the series that the sources remember
+     * @param budget bounds what the sources remember
      * @param problems takes a subject such as {@code scrape job node} and its problem, or null if it has none
      * @param timeZone gives the key {@code time_zone}
      * @param silencedUntil gives until when the alert of a finding in a cluster would be silenced, or null
@@ -113,7 +113,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
             ProbeHistory history,
             OlderMembers older,
             Port<StatusReport> targets,
-            SeriesPlaces places,
+            Budget budget,
             BiConsumer<String, String> problems,
             Supplier<ZoneId> timeZone,
             BiFunction<String, Finding, Instant> silencedUntil,
@@ -171,14 +171,15 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
     public void start(CollectSettings settings) throws StartFailure {
         this.limits = settings.limits();
         this.context = new CollectorContext(
-                settings.host().cluster(), settings.host().node(), clock, registry, ownership.sharing());
+                        settings.host().cluster(), settings.host().node(), clock, registry, ownership.sharing())
+                .within(services.budget());
         // one for all metrics protocols, so that their samples of one node belong together
         this.metrics = new MetricsMapper(
                 settings.sources().mapping(),
                 settings.sources().exporters(),
                 limits.infoLabels(),
                 settings.maxSeries(),
-                services.places(),
+                services.budget(),
                 registry);
         startIntake(settings);
         intakeReady.run();

@@ -1,6 +1,7 @@
 package io.tocsin.collect.push;
 
 import com.google.protobuf.CodedInputStream;
+import io.tocsin.collect.RequestBudget;
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -18,7 +19,11 @@ final class DataPoint {
 
     private final byte[] body;
     private final SeriesKey key;
+    private final RequestBudget budget;
     private final ExponentialBuckets exponential = new ExponentialBuckets();
+
+    /** The counts of the exponential buckets that are being read. */
+    private long[] found = new long[32];
 
     long start;
     long time;
@@ -39,7 +44,8 @@ final class DataPoint {
      *
      * @param key takes the encoded attributes of each data point
      */
-    DataPoint(byte[] body, SeriesKey key) {
+    DataPoint(byte[] body, SeriesKey key, RequestBudget budget) {
+        this.budget = budget;
         this.body = body;
         this.key = key;
     }
@@ -188,21 +194,20 @@ final class DataPoint {
         void add(int index, long count);
     }
 
-    private static void buckets(CodedInputStream in, Bucket bucket) throws IOException {
+    private void buckets(CodedInputStream in, Bucket bucket) throws IOException {
         int first = 0;
-        long[] found = new long[32];
         int count = 0;
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             switch (tag) {
                 case 8 -> first = in.readSInt32();
                 case 16 -> {
-                    found = count == found.length ? Arrays.copyOf(found, 2 * count) : found;
+                    found = count == found.length ? Arrays.copyOf(found, budget.doubled(count, Long.BYTES)) : found;
                     found[count++] = in.readRawVarint64();
                 }
                 case 18 -> {
                     int outer = in.pushLimit(in.readRawVarint32());
                     while (!in.isAtEnd()) {
-                        found = count == found.length ? Arrays.copyOf(found, 2 * count) : found;
+                        found = count == found.length ? Arrays.copyOf(found, budget.doubled(count, Long.BYTES)) : found;
                         found[count++] = in.readRawVarint64();
                     }
                     in.popLimit(outer);
@@ -257,14 +262,14 @@ final class DataPoint {
 
     private void addCount(long count) {
         if (countCount == counts.length) {
-            counts = Arrays.copyOf(counts, 2 * countCount);
+            counts = Arrays.copyOf(counts, budget.doubled(countCount, Long.BYTES));
         }
         counts[countCount++] = count;
     }
 
     private void addBound(double bound) {
         if (boundCount == bounds.length) {
-            bounds = Arrays.copyOf(bounds, 2 * boundCount);
+            bounds = Arrays.copyOf(bounds, budget.doubled(boundCount, Double.BYTES));
         }
         bounds[boundCount++] = bound;
     }

@@ -1,18 +1,17 @@
 package io.tocsin.collect.push;
 
 import io.tocsin.bus.InvalidMessage;
+import io.tocsin.collect.RequestBudget;
 import io.tocsin.serve.BodyLimit;
 import io.tocsin.serve.HttpFault;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Decompresses bodies within limits that are checked before memory is taken. The bytes of all bodies together count until
- * they are decoded. Thread-safe.
+ * Decompresses bodies within limits that are checked before memory is taken. Thread-safe.
  */
 final class Decompressor {
     /** How a body is compressed. */
@@ -32,39 +31,30 @@ final class Decompressor {
         this.limit = limit;
     }
 
-    /** Gives a function the decompressed body. */
-    <T> T open(byte[] body, Encoding encoding, Function<byte[], T> decoder) {
-        if (encoding == Encoding.NONE) {
-            return decoder.apply(body);
-        }
-        Share share = new Share();
-        try {
-            return decoder.apply(encoding == Encoding.GZIP ? gunzip(body, share) : decodeSnappy(body, share));
-        } finally {
-            limit.release(share.bytes);
-        }
+    /** The decompressed body. */
+    byte[] open(byte[] body, Encoding encoding, RequestBudget budget) {
+        return switch (encoding) {
+            case NONE -> body;
+            case GZIP -> gunzip(body, budget);
+            case SNAPPY -> decodeSnappy(body, budget);
+        };
     }
 
-    /** What a body takes of the common limit. */
-    private final class Share {
-        private int bytes;
-
-        void add(int more) {
-            if ((long) bytes + more > limit.bytes()) {
-                throw new HttpFault(
-                        413,
-                        "too_large",
-                        "the body has more than " + limit.bytes() + " bytes after decompression, the most allowed ("
-                                + limit.setting() + ")");
-            }
-            limit.hold(more);
-            bytes += more;
+    /** Counts more bytes of a body that has some already. */
+    private void count(int some, int more, RequestBudget budget) {
+        if ((long) some + more > limit.bytes()) {
+            throw new HttpFault(
+                    413,
+                    "too_large",
+                    "the body has more than " + limit.bytes() + " bytes after decompression, the most allowed ("
+                            + limit.setting() + ")");
         }
+        budget.spend(more);
     }
 
-    private byte[] decodeSnappy(byte[] body, Share share) {
+    private byte[] decodeSnappy(byte[] body, RequestBudget budget) {
         int length = declaredLength(body);
-        share.add(length);
+        count(0, length, budget);
         byte[] plain = new byte[length];
         int found;
         try {
@@ -91,12 +81,12 @@ final class Decompressor {
         throw new InvalidMessage("the body is not compressed by snappy in its block format");
     }
 
-    private static byte[] gunzip(byte[] body, Share share) {
+    private byte[] gunzip(byte[] body, RequestBudget budget) {
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(body), CHUNK)) {
             ByteArrayOutputStream plain = new ByteArrayOutputStream(Math.min(4 * body.length, CHUNK));
             byte[] chunk = new byte[CHUNK];
             for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
-                share.add(read);
+                count(plain.size(), read, budget);
                 plain.write(chunk, 0, read);
             }
             return plain.toByteArray();

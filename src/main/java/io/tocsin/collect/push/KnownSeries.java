@@ -1,5 +1,6 @@
 package io.tocsin.collect.push;
 
+import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.collect.metrics.MetricSeries;
 import io.tocsin.collect.metrics.TargetSeries;
 import java.time.Instant;
@@ -7,6 +8,9 @@ import java.util.function.Function;
 
 /** A series that was pushed before: where its samples go, or why they are refused; and its interval. */
 final class KnownSeries {
+    /** Stands for each series that the cache has no room for. */
+    static final KnownSeries NO_ROOM = refused(TelemetryIntake.TOO_MANY_SERIES);
+
     private final MetricSeries series;
     private final ScrapedTargets.Up up;
     private final PushingTarget target;
@@ -22,6 +26,9 @@ final class KnownSeries {
 
     /** Null unless it only stands for a series whose node or cluster depends on the labels of its target. */
     private Waiting waiting;
+
+    /** Null unless the cache has admitted it. */
+    private SeriesCache.Claim claim;
 
     /** A series that waits for the series {@code up} of its target, which a sender puts after the other samples of a scrape. */
     private static final class Waiting {
@@ -88,6 +95,26 @@ final class KnownSeries {
     /** The series that takes a sample, which is mostly this one; null while it is {@link #waiting}. Milliseconds since 1970. */
     KnownSeries settled(long receivedAt, long timestamp) {
         return waiting == null ? this : waiting.settled(receivedAt, timestamp);
+    }
+
+    /** This series, with what it holds of the cache's budget. */
+    KnownSeries with(SeriesCache.Claim its) {
+        claim = its;
+        return this;
+    }
+
+    SeriesCache.Claim claim() {
+        return claim;
+    }
+
+    /** The bytes of its encoded labels; 0 if it is not remembered. */
+    int keyBytes() {
+        return claim == null ? 0 : claim.keyBytes();
+    }
+
+    /** Whether there is room for it to keep so many bytes of its samples. */
+    boolean keep(int bytes) {
+        return claim == null || claim.keep(bytes);
     }
 
     /** Null if it is refused. */

@@ -1,6 +1,7 @@
 package io.tocsin.collect.push;
 
 import com.google.protobuf.CodedInputStream;
+import io.tocsin.collect.RequestBudget;
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -51,7 +52,9 @@ final class NativeHistogram {
     private double[] custom = new double[0];
 
     /** Reads the message at which a stream is. */
-    NativeHistogram(CodedInputStream in) throws IOException {
+    NativeHistogram(CodedInputStream in, RequestBudget budget) throws IOException {
+        // a difference of one byte becomes a double, which is copied once
+        budget.spend(2L * Double.BYTES * in.getBytesUntilLimit());
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             switch (tag) {
                 case 25 -> sum = in.readDouble();

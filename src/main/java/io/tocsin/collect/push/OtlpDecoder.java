@@ -57,7 +57,7 @@ final class OtlpDecoder {
         this.finder = finder;
         this.labels = labels;
         this.samples = samples;
-        this.point = new DataPoint(body, key);
+        this.point = new DataPoint(body, key, samples.budget());
     }
 
     /**
@@ -104,6 +104,7 @@ final class OtlpDecoder {
     }
 
     private Map<String, String> attributes(int from, int to) throws IOException {
+        samples.spendOnLabels(to - from);
         SeriesKey only = new SeriesKey();
         each(from, to, 1, (begin, end) -> {
             only.append(ATTRIBUTE);
@@ -209,6 +210,7 @@ final class OtlpDecoder {
      */
     private KnownSeries series(int attributes, MetricType type, String suffix, String quantile) {
         int end = key.length();
+        samples.spendOnLabels(end);
         return finder.find(key.end(), known -> create(known, attributes, end, type, suffix, quantile));
     }
 
@@ -267,6 +269,7 @@ final class OtlpDecoder {
             String quantile = i < 0 ? null : Double.toString(point.bounds[i]);
             double value = i == -2 ? point.value : i == -1 ? point.sum : point.quantileValue(i);
             key.cut(end);
+            samples.spendOnLabels(end);
             byte[] part = (suffix + quantile).getBytes(StandardCharsets.UTF_8);
             key.append(part, 0, part.length);
             KnownSeries series = finder.find(

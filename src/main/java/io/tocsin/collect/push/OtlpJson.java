@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.google.protobuf.CodedOutputStream;
 import io.tocsin.bus.InvalidMessage;
+import io.tocsin.collect.RequestBudget;
 import io.tocsin.model.Text;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -44,9 +45,16 @@ final class OtlpJson {
 
     private static final Map<String, Map<String, Field>> FIELDS = fields();
     private static final JsonFactory JSON = JsonFactory.builder()
-            .streamReadConstraints(
-                    StreamReadConstraints.builder().maxNestingDepth(100).build())
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(100)
+                    .maxStringLength(1024 * 1024)
+                    .build())
             .build();
+
+    /** A message is written to a buffer, copied out of it, and copied into that of the message around it. */
+    private static final int COPIES = 3;
+
+    private static final int TAG_BYTES = 2;
 
     private record Field(int number, String kind) {}
 
@@ -70,12 +78,12 @@ final class OtlpJson {
      *
      * @throws InvalidMessage if it is not JSON, or a value has another type than OTLP gives it
      */
-    static byte[] toProtobuf(byte[] json) {
+    static byte[] toProtobuf(byte[] json, RequestBudget budget) {
         try (JsonParser in = JSON.createParser(json)) {
             if (in.nextToken() != JsonToken.START_OBJECT) {
                 throw new InvalidMessage("the body is not a JSON object");
             }
-            return message(in, FIELDS.get("Request"));
+            return message(in, FIELDS.get("Request"), budget);
         } catch (JsonProcessingException broken) {
             throw new InvalidMessage("the body is not valid JSON: " + Text.clean(broken.getOriginalMessage()));
         } catch (IOException broken) {
@@ -84,7 +92,7 @@ final class OtlpJson {
     }
 
     /** Converts the object that begins at the present token. */
-    private static byte[] message(JsonParser in, Map<String, Field> fields) throws IOException {
+    private static byte[] message(JsonParser in, Map<String, Field> fields, RequestBudget budget) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         CodedOutputStream out = CodedOutputStream.newInstance(bytes, 256);
         while (in.nextToken() == JsonToken.FIELD_NAME) {
@@ -94,26 +102,29 @@ final class OtlpJson {
                 in.skipChildren();
             } else if (value == JsonToken.START_ARRAY) {
                 while (in.nextToken() != JsonToken.END_ARRAY) {
-                    write(in, field, out);
+                    write(in, field, out, budget);
                 }
             } else if (value != JsonToken.VALUE_NULL) {
-                write(in, field, out);
+                write(in, field, out, budget);
             }
         }
         out.flush();
         return bytes.toByteArray();
     }
 
-    private static void write(JsonParser in, Field field, CodedOutputStream out) throws IOException {
+    private static void write(JsonParser in, Field field, CodedOutputStream out, RequestBudget budget)
+            throws IOException {
         Map<String, Field> message = FIELDS.get(field.kind());
         if ((message != null) != (in.currentToken() == JsonToken.START_OBJECT)
                 || in.currentToken() == JsonToken.START_ARRAY) {
             throw wrong(in, message == null ? "a value" : "an object");
         }
         if (message != null) {
-            out.writeByteArray(field.number(), message(in, message));
+            budget.spend(COPIES * TAG_BYTES);
+            out.writeByteArray(field.number(), message(in, message, budget));
             return;
         }
+        budget.spend(COPIES * (TAG_BYTES + Math.max(Long.BYTES, (long) in.getTextLength())));
         String text = in.getText();
         try {
             switch (field.kind()) {

@@ -56,10 +56,14 @@ public final class OtlpProtocol {
             boolean json = type(ctx).equals(JSON);
             Decompressor.Encoding encoding = encoding(ctx);
             return body -> intake.evaluate(
+                            ctx,
                             body,
                             encoding,
                             (bytes, samples) -> OtlpDecoder.decode(
-                                    json ? OtlpJson.toProtobuf(bytes) : bytes, finder, labels, samples))
+                                    json ? OtlpJson.toProtobuf(bytes, samples.budget()) : bytes,
+                                    finder,
+                                    labels,
+                                    samples))
                     .onSuccess(result -> answer(ctx, result, json));
         };
         return intake.protocol("metrics", OtlpProtocol::writeStatus, decoder, "/v1/metrics", "/api/v1/otlp/v1/metrics");

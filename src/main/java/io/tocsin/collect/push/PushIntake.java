@@ -10,12 +10,14 @@ import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.model.Text;
 import io.tocsin.serve.BodyLimit;
+import io.tocsin.serve.ClientAddress;
 import io.tocsin.serve.ErrorForm;
 import io.tocsin.serve.HttpFault;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;
+import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
@@ -68,17 +70,19 @@ final class PushIntake {
      * @param decoder adds the samples; may throw {@link InvalidMessage}
      */
     Future<PushResult> evaluate(
-            Buffer body, Decompressor.Encoding encoding, BiConsumer<byte[], PushedSamples> decoder) {
+            RoutingContext ctx,
+            Buffer body,
+            Decompressor.Encoding encoding,
+            BiConsumer<byte[], PushedSamples> decoder) {
         AtomicReference<PushedSamples> samples = new AtomicReference<>();
         boolean large = body.length()
                 > (encoding == Decompressor.Encoding.NONE ? TelemetryIntake.LARGE_BODY : LARGE_COMPRESSED);
-        return intake.take(
-                        now -> decompressor.open(body.getBytes(), encoding, bytes -> {
-                            samples.set(new PushedSamples(mapper, now, settings.maxSamples()));
-                            decoder.accept(bytes, samples.get());
-                            return samples.get().decoded();
-                        }),
-                        large)
+        return intake.take(ClientAddress.of(ctx), body.length(), large, (now, budget) -> {
+                    byte[] bytes = decompressor.open(body.getBytes(), encoding, budget);
+                    samples.set(new PushedSamples(mapper, now, settings.maxSamples(), budget));
+                    decoder.accept(bytes, samples.get());
+                    return samples.get().decoded();
+                })
                 .onFailure(any -> Optional.ofNullable(samples.get()).ifPresent(PushedSamples::failed))
                 .map((Decoded evaluated) -> samples.get().result(evaluated));
     }

@@ -4,6 +4,8 @@ import io.tocsin.bus.Decoded;
 import io.tocsin.bus.InvalidMessage;
 import io.tocsin.bus.Rejected;
 import io.tocsin.bus.TelemetryJson;
+import io.tocsin.collect.RequestBudget;
+import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.collect.metrics.MetricSeries;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
@@ -31,10 +33,19 @@ final class PushedSamples {
     private static final long EARLIEST_SET =
             Instant.parse("2001-01-01T00:00:00Z").toEpochMilli();
 
+    /** What a reading or a refusal takes beside its text. */
+    private static final int SAMPLE_BYTES = 100;
+
+    /** Labels of more bytes may be thousands, each of which takes about so many times its bytes once it is decoded. */
+    private static final int LONG_LABELS = 8 * 1024;
+
+    private static final int DECODED_LABELS = 16;
+
     private final MetricsMapper mapper;
     private final Instant receivedAt;
     private final long latest;
     private final int most;
+    private final RequestBudget budget;
     private final SampleBatch[] batches = new SampleBatch[TTLS.length];
     private final List<Telemetry> gone = new ArrayList<>();
     private final List<Rejected> rejected = new ArrayList<>();
@@ -48,12 +59,25 @@ final class PushedSamples {
      *
      * @param most the most samples that it may have
      */
-    PushedSamples(MetricsMapper mapper, Instant receivedAt, int most) {
+    PushedSamples(MetricsMapper mapper, Instant receivedAt, int most, RequestBudget budget) {
+        this.budget = budget;
         this.mapper = mapper;
         this.receivedAt = receivedAt;
         this.latest = receivedAt.plus(TelemetryJson.MAX_AHEAD).toEpochMilli();
         this.most = most;
         this.scrapes = new PushedScrapes(receivedAt);
+    }
+
+    /** For what decoders allocate. */
+    RequestBudget budget() {
+        return budget;
+    }
+
+    /** Spends what it takes to decode labels of so many bytes, if that is worth counting. */
+    void spendOnLabels(int bytes) {
+        if (bytes > LONG_LABELS) {
+            budget.spend((long) DECODED_LABELS * bytes);
+        }
     }
 
     /** Adds a sample, with its timestamp in milliseconds since 1970; 0 if it has none. */
@@ -82,7 +106,10 @@ final class PushedSamples {
     void addHistogram(
             KnownSeries found, double[] bounds, long[] cumulativeCounts, double sum, long timestamp, boolean delta) {
         KnownSeries series = settled(found, timestamp);
-        if (accepts(series, timestamp)) {
+        // a histogram keeps the counts of two samples
+        if (series != null && !found.keep(2 * Long.BYTES * cumulativeCounts.length)) {
+            refuse(TelemetryIntake.TOO_MANY_SERIES);
+        } else if (accepts(series, timestamp)) {
             taken--;
             histograms++;
             series.present(timeMs(timestamp));
@@ -96,6 +123,8 @@ final class PushedSamples {
     }
 
     private KnownSeries settled(KnownSeries found, long timestamp) {
+        // each reading has a key of its own
+        budget.spend(SAMPLE_BYTES + found.keyBytes());
         return found.settled(receivedAt.toEpochMilli(), timeMs(timestamp));
     }
 
@@ -134,6 +163,7 @@ final class PushedSamples {
 
     /** Refuses a sample. */
     void refuse(String fault) {
+        budget.spend(SAMPLE_BYTES + fault.length());
         count();
         rejected.add(new Rejected(rejected.size(), fault));
     }

@@ -51,7 +51,7 @@ public final class RemoteWriteProtocol {
         BiConsumer<byte[], PushedSamples> decoder = second
                 ? (bytes, samples) -> WriteRequestDecoder.decode2(bytes, finder, samples)
                 : (bytes, samples) -> WriteRequestDecoder.decode1(bytes, finder, samples);
-        return body -> intake.evaluate(body, Decompressor.Encoding.SNAPPY, decoder)
+        return body -> intake.evaluate(ctx, body, Decompressor.Encoding.SNAPPY, decoder)
                 .onSuccess(result -> answer(ctx, result, second));
     }
 

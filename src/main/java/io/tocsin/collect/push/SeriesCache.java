@@ -1,6 +1,7 @@
 package io.tocsin.collect.push;
 
-import io.tocsin.collect.SeriesPlaces;
+import io.tocsin.model.Budget;
+import io.tocsin.model.Shares;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,15 +10,24 @@ import java.util.function.Supplier;
 
 /**
  * The series that were pushed before, for all connections. Those without a sample for an hour are forgotten, and found anew if
- * they report again. Series for which there is no place are not remembered. Thread-safe.
+ * they report again. A new series is refused if its name or node has its share of the budget. Thread-safe.
  */
 final class SeriesCache {
     static final long FORGOTTEN_AFTER = Duration.ofHours(1).toNanos();
 
-    /** The same while series wait for a place. */
+    /** The same while series wait for room. */
     static final long FORGOTTEN_EARLY = Duration.ofMinutes(10).toNanos();
 
-    private final SeriesPlaces places;
+    /** What a series takes here and in the conversion, beside its key. */
+    private static final int SERIES_BYTES = 350;
+
+    /** Labels beyond so many bytes are shared with no other series, and are kept in several forms. */
+    private static final int ORDINARY_KEY = 1500;
+
+    /** Invalid series are remembered within one of so many parts of what is free. */
+    private static final int INVALID_PARTS = 16;
+
+    private final Shares shares;
     private final LongSupplier nanoClock;
     private volatile Map<SeriesKey, KnownSeries> recent = new ConcurrentHashMap<>();
     /** Those that have not reported since {@link #recent} was begun. */
@@ -26,8 +36,52 @@ final class SeriesCache {
     private long begun;
     private boolean full;
 
-    SeriesCache(SeriesPlaces places, LongSupplier nanoClock) {
-        this.places = places;
+    /** What one series holds of the budget. */
+    final class Claim {
+        private final String name;
+        private final String node;
+        private int keyBytes;
+        private int sampleBytes;
+        private boolean held;
+
+        private Claim(String name, String node) {
+            this.name = name;
+            this.node = node;
+        }
+
+        int keyBytes() {
+            return keyBytes;
+        }
+
+        private long bytes() {
+            return SERIES_BYTES + keyBytes + 4L * Math.max(0, keyBytes - ORDINARY_KEY) + sampleBytes;
+        }
+
+        /** Whether there is room to keep so many bytes of samples. */
+        boolean keep(int bytes) {
+            if (bytes <= sampleBytes) {
+                return true;
+            }
+            synchronized (SeriesCache.this) {
+                if (!admits(name, node, bytes - sampleBytes)) {
+                    return false;
+                }
+                if (held) {
+                    shares.add(name, node, bytes - sampleBytes);
+                }
+                sampleBytes = bytes;
+                return true;
+            }
+        }
+
+        private void hold(boolean holds) {
+            held = holds;
+            shares.add(name, node, holds ? bytes() : -bytes());
+        }
+    }
+
+    SeriesCache(Budget budget, LongSupplier nanoClock) {
+        this.shares = new Shares(budget, false);
         this.nanoClock = nanoClock;
         this.begun = nanoClock.getAsLong();
     }
@@ -46,23 +100,47 @@ final class SeriesCache {
         return remember(key, known == null ? create.get() : known);
     }
 
+    /** The claim of a new series, before anything else is kept of it; null if there is no room for it. Its node may be null. */
+    synchronized Claim admit(String name, String node) {
+        return admits(name, node, SERIES_BYTES) ? new Claim(name.intern(), node == null ? null : node.intern()) : null;
+    }
+
+    private boolean admits(String name, String node, int bytes) {
+        if (shares.admit(name, node, bytes, Long.MAX_VALUE)) {
+            return true;
+        }
+        full = true;
+        shares.budget()
+                .refused(
+                        name,
+                        () -> new Budget.Refusal(
+                                "new series of " + name + (node == null ? "" : " from " + node), null, false));
+        return false;
+    }
+
     private synchronized KnownSeries remember(SeriesKey key, KnownSeries series) {
         if (nanoClock.getAsLong() - begun >= (full ? FORGOTTEN_EARLY : FORGOTTEN_AFTER)) {
             startAnew();
         }
-        KnownSeries first = recent.get(key);
-        if (first != null) {
-            return first;
+        KnownSeries kept = recent.containsKey(key) ? recent.get(key) : earlier.remove(key);
+        if (kept == null) {
+            if (series == KnownSeries.NO_ROOM
+                    || series.claim() == null
+                            && !shares.admit(
+                                    "", "", key.length(), shares.budget().free(false) / INVALID_PARTS)) {
+                return series;
+            }
+            kept = series.claim() == null ? series.with(new Claim("", "")) : series;
+            kept.claim().keyBytes = key.length();
+            kept.claim().hold(true);
         }
-        full = earlier.remove(key) == null && !places.acquire();
-        if (!full) {
-            recent.put(key.copy(), series);
-        }
-        return series;
+        recent.putIfAbsent(key.copy(), kept);
+        return kept;
     }
 
     private void startAnew() {
-        places.release(earlier.size());
+        earlier.values().forEach(series -> series.claim().hold(false));
+        full = false;
         earlier = recent;
         recent = new ConcurrentHashMap<>();
         begun = nanoClock.getAsLong();

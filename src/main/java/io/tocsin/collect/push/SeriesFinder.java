@@ -54,7 +54,7 @@ public final class SeriesFinder {
         this.mapper = mapper;
         this.mapping = mapping;
         this.targets = new ScrapedTargets(mapper);
-        this.cache = new SeriesCache(mapper.places(), System::nanoTime);
+        this.cache = new SeriesCache(mapper.budget(), System::nanoTime);
         mapper.onChange(senders::clear);
         mapper.onChange(instances::clear);
         mapper.onChange(cache::clear);
@@ -143,6 +143,11 @@ public final class SeriesFinder {
                 SeriesChecks.name(where, "labels", named);
             }
         }
+        SeriesCache.Claim claim = cache.admit(valid, mapping.nodeOf(safe));
+        return claim == null ? KnownSeries.NO_ROOM : admitted(valid, type, safe).with(claim);
+    }
+
+    private KnownSeries admitted(String valid, MetricType type, Map<String, String> safe) {
         if (!safe.containsKey("job") || !safe.containsKey("instance")) {
             return known(valid, type, safe, null);
         }

@@ -149,7 +149,7 @@ final class WriteRequestDecoder {
         for (int tag = all.readTag(); tag != 0; tag = all.readTag()) {
             if (tag == FIELD_4) {
                 if (symbolCount == symbols.length) {
-                    symbols = Arrays.copyOf(symbols, 2 * symbolCount);
+                    symbols = Arrays.copyOf(symbols, samples.budget().doubled(symbolCount, Integer.BYTES));
                 }
                 symbols[symbolCount++] = all.getTotalBytesRead();
             }
@@ -255,8 +255,8 @@ final class WriteRequestDecoder {
 
     private void sample() throws IOException {
         if (count == values.length) {
-            values = Arrays.copyOf(values, 2 * count);
-            timestamps = Arrays.copyOf(timestamps, 2 * count);
+            values = Arrays.copyOf(values, samples.budget().doubled(count, Double.BYTES + Long.BYTES));
+            timestamps = Arrays.copyOf(timestamps, values.length);
         }
         values[count] = 0;
         timestamps[count] = 0;
@@ -275,7 +275,7 @@ final class WriteRequestDecoder {
     /** Takes note of a native histogram; the labels of its series may follow. */
     private void histogram() throws IOException {
         if (histogramCount + 2 > histograms.length) {
-            histograms = Arrays.copyOf(histograms, 2 * histogramCount);
+            histograms = Arrays.copyOf(histograms, samples.budget().doubled(histogramCount, Integer.BYTES));
         }
         int length = in.readRawVarint32();
         histograms[histogramCount++] = in.getTotalBytesRead();
@@ -293,6 +293,7 @@ final class WriteRequestDecoder {
             }
             return;
         }
+        samples.spendOnLabels(key.length());
         if (count > 0) {
             KnownSeries series = finder.find(key.end(), type);
             for (int i = 0; i < count; i++) {
@@ -306,7 +307,8 @@ final class WriteRequestDecoder {
             KnownSeries series = finder.find(key.end(), MetricType.WHOLE_HISTOGRAM);
             for (int i = 0; i < histogramCount; i += 2) {
                 int from = histograms[i];
-                new NativeHistogram(CodedInputStream.newInstance(body, from, histograms[i + 1] - from))
+                new NativeHistogram(
+                                CodedInputStream.newInstance(body, from, histograms[i + 1] - from), samples.budget())
                         .addTo(samples, series);
             }
         }

@@ -1,7 +1,7 @@
 package io.tocsin.collect.scrape;
 
-import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.metrics.SampleBatch;
+import io.tocsin.model.Budget;
 import io.tocsin.model.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,15 +51,14 @@ final class ExpositionParser<S> {
     /**
      * For one target.
      *
-     * @param places for the lines that are remembered
+     * @param budget for the lines that are remembered
      * @param shared the lines of other targets
      * @param mostSamples how many samples of a scrape are taken
      * @param age null to ignore time stamps
      */
-    ExpositionParser(
-            KnownLines.Naming<S> naming, SeriesPlaces places, SharedLines shared, int mostSamples, Age<S> age) {
+    ExpositionParser(KnownLines.Naming<S> naming, Budget budget, SharedLines shared, int mostSamples, Age<S> age) {
         this.age = age;
-        this.lines = new KnownLines<>(naming, places, shared);
+        this.lines = new KnownLines<>(naming, budget, shared);
         this.mostSamples = mostSamples;
     }
 
@@ -133,6 +132,9 @@ final class ExpositionParser<S> {
                 return value;
             }
             int end = SeriesText.endOfLine(body, value, length);
+            if (cursor.isRefused()) {
+                result.reject(number, ParsedScrape.NO_ROOM, "a new series, but the page has its share of the heap");
+            }
             if (cursor.series() == null) {
                 return end;
             }

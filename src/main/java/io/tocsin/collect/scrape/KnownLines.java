@@ -1,7 +1,7 @@
 package io.tocsin.collect.scrape;
 
-import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.metrics.MetricType;
+import io.tocsin.model.Budget;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -17,8 +17,17 @@ import java.util.stream.IntStream;
  * references, as the text is {@linkplain SharedLines shared} and an index exists only while a page that differs is read.
  */
 final class KnownLines<S> {
+    /** What the references to a line take, what its text takes beside its bytes, and what its series takes. */
+    private static final int LINE_BYTES = 12;
+
+    private static final int TEXT_BYTES = 80;
+    private static final int SERIES_BYTES = 200;
+
+    /** A page that is too large to fit whole gets one of so many parts of what is free. */
+    private static final int OVERSIZED_PARTS = 16;
+
     private final Naming<S> naming;
-    private final SeriesPlaces places;
+    private final Budget budget;
     private final SharedLines shared;
     private final DeclaredTypes types = new DeclaredTypes();
 
@@ -27,9 +36,14 @@ final class KnownLines<S> {
 
     private List<S> series = new ArrayList<>();
 
-    KnownLines(Naming<S> naming, SeriesPlaces places, SharedLines shared) {
+    /** What the lines hold of the budget, and their number. */
+    private long heldBytes;
+
+    private int held;
+
+    KnownLines(Naming<S> naming, Budget budget, SharedLines shared) {
         this.naming = naming;
-        this.places = places;
+        this.budget = budget;
         this.shared = shared;
     }
 
@@ -61,6 +75,12 @@ final class KnownLines<S> {
         private int expected;
         private S current;
         private boolean repeated;
+        private int lines;
+
+        /** Whether a new line has found no room, so that the rest of the page gets none either. */
+        private boolean full;
+
+        private boolean refused;
 
         /** The position of each line; null as long as the page is like the last one. */
         private Map<LineText, Integer> index;
@@ -74,6 +94,8 @@ final class KnownLines<S> {
 
         /** Moves to the line that begins at a place of the page, and parses it if it is new. */
         LineText next(byte[] page, int at, int length) throws SeriesText.Unreadable {
+            lines++;
+            refused = false;
             LineText likely = expected < texts.size() ? texts.get(expected) : null;
             return likely != null && likely.isAt(page, at, length) ? moveTo(expected) : lookUp(page, at, length);
         }
@@ -86,6 +108,11 @@ final class KnownLines<S> {
         /** Whether this page had the current line before. */
         boolean isRepeated() {
             return repeated;
+        }
+
+        /** Whether the current line is new and left out, as the page has its share of the budget. */
+        boolean isRefused() {
+            return refused;
         }
 
         private LineText moveTo(int position) {
@@ -113,8 +140,27 @@ final class KnownLines<S> {
                 return moveTo(known);
             }
             repeated = false;
-            current = text.isComment() ? null : seriesOf(SeriesText.read(page, at, textEnd == at ? end : textEnd));
-            return text.isComment() || places.acquire() ? append(shared.intern(text)) : text;
+            full = full || !hasRoom(text, (double) textEnd / length);
+            refused = full;
+            current = full || text.isComment()
+                    ? null
+                    : seriesOf(SeriesText.read(page, at, textEnd == at ? end : textEnd));
+            if (full) {
+                return text;
+            }
+            LineText kept = shared.intern(text);
+            // the labels of a line that no other target has are not shared either
+            long own = kept == text ? TEXT_BYTES + text.length() : 0;
+            hold(1, LINE_BYTES + (current == null ? own : SERIES_BYTES + 3 * own));
+            return append(kept);
+        }
+
+        /** @param read the fraction of the page up to the end of the line */
+        private boolean hasRoom(LineText text, double read) {
+            long free = budget.free(false);
+            long bytes = heldBytes + SERIES_BYTES + text.length();
+            double ofWholePage = (double) bytes / (held + 1) * lines / read;
+            return bytes <= free / OVERSIZED_PARTS || Math.max(bytes, ofWholePage) <= free;
         }
 
         private void buildIndex() {
@@ -184,12 +230,18 @@ final class KnownLines<S> {
         }
 
         private void end(int position) {
-            LineText text = texts.set(position, null);
-            places.release(text.isComment() ? 0 : 1);
+            texts.set(position, null);
+            hold(-1, -heldBytes / held);
             if (series.get(position) != null) {
                 ended.accept(series.get(position));
             }
         }
+    }
+
+    private void hold(int lines, long bytes) {
+        held += lines;
+        heldBytes += bytes;
+        budget.add(bytes);
     }
 
     private static <T> List<T> select(List<T> all, int[] positions) {

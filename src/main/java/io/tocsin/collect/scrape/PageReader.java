@@ -10,6 +10,7 @@ import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.OwnLabels;
 import io.tocsin.collect.metrics.ReportedNode;
 import io.tocsin.collect.metrics.SampleBatch;
+import io.tocsin.model.Budget;
 import io.tocsin.model.Head;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
@@ -56,7 +57,7 @@ final class PageReader {
         this.otherNodes = otherNodes;
         this.parser = new ExpositionParser<>(
                 this::series,
-                mapper.places(),
+                mapper.budget(),
                 lines,
                 job.limits().samples(),
                 job.honorTimestamps() ? MetricSeries::isOld : null);
@@ -73,7 +74,13 @@ final class PageReader {
         SampleBatch batch = mapper.batch(now, job.ttl()).scraped();
         ParsedScrape parsed =
                 parser.parse(text.bytes(), text.length(), openMetrics, now.toEpochMilli(), pages.into(batch, now));
-        knowsAllSeries = parsed.limit() == null && (knowsAllSeries || parsed.samples() > 0 || parsed.problem() == null);
+        boolean full = parsed.rejected().containsKey(ParsedScrape.NO_ROOM);
+        if (full) {
+            String what = "new series of the target " + target.name() + " of job " + job.job();
+            mapper.budget().refused(what, () -> new Budget.Refusal(what, null, false));
+        }
+        knowsAllSeries =
+                !full && parsed.limit() == null && (knowsAllSeries || parsed.samples() > 0 || parsed.problem() == null);
         return new Scraped(batch.telemetry(), parsed);
     }
 

@@ -7,6 +7,9 @@ import java.util.TreeMap;
 
 /** What the parser took of a scrape, and what it could not take. */
 final class ParsedScrape {
+    /** The reason for lines that are beyond the share of their page. */
+    static final String NO_ROOM = "full";
+
     private static final int SHOWN = 3;
 
     private final Map<String, Integer> rejected = new TreeMap<>();

@@ -2,7 +2,6 @@ package io.tocsin.collect.scrape;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.collect.MappingSettings;
-import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.collect.metrics.MetricSeries;
 import io.tocsin.collect.metrics.MetricType;
@@ -12,6 +11,7 @@ import io.tocsin.collect.metrics.Program;
 import io.tocsin.collect.metrics.Program.Endpoint;
 import io.tocsin.collect.metrics.ProgramIndex;
 import io.tocsin.collect.metrics.SampleBatch;
+import io.tocsin.model.Budget;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
@@ -61,7 +61,7 @@ public record SamplePage(
         public Reader(MappingSettings mapping, ExporterSettings exporters, Map<String, String> labels, Instant now) {
             this.mapping = mapping;
             this.mapper = new MetricsMapper(
-                    mapping, exporters, Set.of(), MOST_SERIES, SeriesPlaces.UNLIMITED, new SimpleMeterRegistry());
+                    mapping, exporters, Set.of(), MOST_SERIES, Budget.unlimited(), new SimpleMeterRegistry());
             this.labels = labels;
             this.now = now;
         }
@@ -78,7 +78,7 @@ public record SamplePage(
                         programs.addAll(index.withMetric(name));
                         return new Series(name, type, mapper.series(name, type, labelsOf(name, own, ofTarget)));
                     },
-                    mapper.places(),
+                    mapper.budget(),
                     new SharedLines(),
                     ScrapeSettings.Limits.DEFAULT.samples(),
                     null);

@@ -275,7 +275,7 @@ public final class ScrapeRequest {
             if (tooLarge != null) {
                 response.pause();
                 read.tryFail(new TooLarge(tooLarge));
-            } else if (bodyBytes.get() + chunk.length() > BodyLimit.MOST_HELD) {
+            } else if (!hasRoom(chunk.length())) {
                 response.pause();
                 read.tryFail(new Skipped());
             } else if (reading) {
@@ -285,6 +285,13 @@ public final class ScrapeRequest {
             }
         });
         return read.future();
+    }
+
+    /** A large body goes on only while the others leave half of the room, so that a few of them cannot keep all small ones out. */
+    private boolean hasRoom(int more) {
+        long all = bodyBytes.get() + more;
+        long own = heldBytes + more;
+        return all <= BodyLimit.MOST_HELD && (own <= BodyLimit.SMALL || all - own <= BodyLimit.MOST_HELD / 2);
     }
 
     private String problem(HttpClientResponse response, String type) {

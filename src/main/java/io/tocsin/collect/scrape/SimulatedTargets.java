@@ -3,10 +3,10 @@ package io.tocsin.collect.scrape;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.MappingSettings;
-import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.scrape.PageReader.Scraped;
+import io.tocsin.model.Budget;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.Connection;
 import io.tocsin.model.Head;
@@ -42,7 +42,7 @@ public final class SimulatedTargets {
                 conversion.exporters(),
                 conversion.infoLabels(),
                 MOST_SERIES,
-                SeriesPlaces.UNLIMITED,
+                Budget.unlimited(),
                 new SimpleMeterRegistry());
     }
 

@@ -39,7 +39,12 @@ public record MemberProblems(ProblemReports reports, String cluster, String memb
      * @param problem null if it has none
      */
     public void report(String subject, String problem) {
-        reports.reportChange(subject, new Command.MemberProblem(cluster, member + "/" + subject, problem));
+        report(subject, problem, false);
+    }
+
+    /** The same, as a critical alert or a warning. */
+    public void report(String subject, String problem, boolean critical) {
+        reports.reportChange(subject, new Command.MemberProblem(cluster, member + "/" + subject, problem, critical));
     }
 
     /** The same for a problem that all members have, which raises one alert. */

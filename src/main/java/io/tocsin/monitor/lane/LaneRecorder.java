@@ -4,7 +4,9 @@ import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.StateBlocks;
+import io.tocsin.model.Alert;
 import io.tocsin.model.Because;
+import io.tocsin.model.Footprint;
 import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
 import io.tocsin.model.RuleInfo;
@@ -20,12 +22,17 @@ import io.tocsin.record.RecordingEntry;
 import io.tocsin.store.ClusterSnapshot;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Records the input of a lane's monitors, before they process it. */
 final class LaneRecorder {
@@ -39,6 +46,15 @@ final class LaneRecorder {
     /** Open alerts rest on far fewer rules; beyond it, the texts are looked up anew. */
     private static final int MAX_KNOWN_TEXTS = 2000;
 
+    /** The state of a monitor is encoded in one piece, which takes several times its text. */
+    private static final long MAX_STATE_TEXT = Runtime.getRuntime().maxMemory() / 16;
+
+    /** The text of an alert beside its labels, messages and facts. */
+    private static final int ALERT_TEXT = 1000;
+
+    /** For so long after a refusal, more are expected. */
+    private static final Duration REFUSALS_RECUR = Duration.ofMinutes(15);
+
     private final Recorder.LaneRecording recording;
     private final Store store;
 
@@ -49,6 +65,7 @@ final class LaneRecorder {
     private OutputSettings outputs;
 
     private String outputsJson;
+    private Instant refusingUntil = Instant.MIN;
 
     /** With a null recorder, nothing is recorded. */
     LaneRecorder(int lane, Recorder recorder, Store store) {
@@ -88,6 +105,30 @@ final class LaneRecorder {
     /** Whether a file has begun, so that the next {@link #tick} should come at once. */
     boolean awaitsSnapshots() {
         return recording != null && recording.awaitsSnapshots();
+    }
+
+    /**
+     * Has a monitor evaluate a batch, and records it. A file keeps the labels of all its series in memory, so while some are refused, the
+     * batch is recorded afterwards and without them.
+     */
+    void evaluate(ClusterMonitor monitor, List<Telemetry> batch, Instant now) {
+        boolean afterwards = now.isBefore(refusingUntil);
+        if (!afterwards) {
+            put(monitor.cluster(), batch, now);
+        }
+        Set<Telemetry> refused = Collections.newSetFromMap(new IdentityHashMap<>(0));
+        try {
+            monitor.put(batch, now);
+            refused.addAll(monitor.refused());
+            refusingUntil = refused.isEmpty() ? refusingUntil : now.plus(REFUSALS_RECUR);
+        } finally {
+            if (afterwards) {
+                put(
+                        monitor.cluster(),
+                        batch.stream().filter(one -> !refused.contains(one)).toList(),
+                        now);
+            }
+        }
     }
 
     void put(String cluster, List<Telemetry> batch, Instant now) {
@@ -166,7 +207,58 @@ final class LaneRecorder {
         }
     }
 
+    /** A state that is too large to encode is left out, as it would end this start and each later one. */
     private void add(ClusterMonitor monitor, ClusterSnapshot snapshot, RecordingEntry.Detail detail, Instant now) {
+        if (text(snapshot, detail.resume()) <= MAX_STATE_TEXT) {
+            addWhole(monitor, snapshot, detail, now);
+            return;
+        }
+        recording.stateLeftOut(snapshot.open().size() + snapshot.sources().size());
+        ResumePoint resume = detail.resume() == null
+                ? null
+                : monitor.saved().resumePoint(monitor.startedAt(), monitor.expiryEnabled(), false);
+        addWhole(
+                monitor,
+                ClusterSnapshot.of(snapshot.epoch(), List.of()),
+                new RecordingEntry.Detail(detail.settings(), detail.quarantined(), resume, false),
+                now);
+    }
+
+    private static long text(ClusterSnapshot snapshot, ResumePoint resume) {
+        long ofAlerts = Stream.of(
+                        snapshot.open(),
+                        snapshot.muted(),
+                        snapshot.recovered(),
+                        snapshot.unreported(),
+                        snapshot.interrupted())
+                .flatMap(List::stream)
+                .mapToLong(LaneRecorder::text)
+                .sum();
+        long ofSources = snapshot.sources().stream()
+                .mapToLong(source -> Footprint.text(source.labels()))
+                .sum();
+        return ofAlerts
+                + ofSources
+                + Footprint.text(snapshot.readings())
+                + (resume == null
+                        ? 0
+                        : resume.readings().stream()
+                                .mapToLong(Footprint::excess)
+                                .sum());
+    }
+
+    private static long text(Life life) {
+        Alert alert = life.alert();
+        return ALERT_TEXT
+                + Footprint.text(alert.labels())
+                + Footprint.text(alert.nodeLabels())
+                + 2 * Footprint.text(alert.message())
+                + life.because().stream()
+                        .mapToLong(because -> Footprint.text(because.facts()))
+                        .sum();
+    }
+
+    private void addWhole(ClusterMonitor monitor, ClusterSnapshot snapshot, RecordingEntry.Detail detail, Instant now) {
         recording.add(new RecordingEntry.Opened(
                 recording.lane(),
                 now,

@@ -308,8 +308,7 @@ public final class LaneVerticle extends VerticleBase {
     private Future<Boolean> evaluate(String cluster, List<Telemetry> batch, List<TelemetryBatch> origins, Instant now) {
         return monitors.run(cluster, monitor -> {
             List<Telemetry> received = clock.received(batch);
-            monitors.recorder().put(cluster, received, now);
-            monitor.put(received, now);
+            monitors.recorder().evaluate(monitor, received, now);
             List<? extends Telemetry> refused =
                     received == batch ? monitor.refused() : originals(monitor.refused(), received, batch);
             origins.forEach(origin -> origin.refuse(refused));

@@ -3,6 +3,7 @@ package io.tocsin.monitor.owner;
 import io.tocsin.bus.CommandKeys;
 import io.tocsin.membership.Feature;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.Limit;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Text;
@@ -27,6 +28,9 @@ import java.util.function.Supplier;
 final class SilenceRequest {
     private static final int MAX_NAME = 256;
     private static final int MAX_COMMENT = 4096;
+
+    @Limit("characters of all regular expressions of a silence when their repetitions are written out")
+    private static final int MAX_SIZE = 60_000;
 
     private final JsonObject body;
     private final TimeParser times;
@@ -59,6 +63,12 @@ final class SilenceRequest {
                         "matchers: found " + RequestFields.found(one) + "; allowed: text such as node=n3");
             }
             matchers.add(named("matchers: ", () -> LabelMatcher.parse(text)));
+        }
+        long size = MatcherSet.size(matchers);
+        if (size > MAX_SIZE) {
+            throw new IllegalArgumentException("matchers: their expressions have " + size
+                    + " characters when repetitions such as {100} are written out; allowed: " + MAX_SIZE
+                    + " in all, so use smaller counts, or + or *");
         }
         named("matchers: ", () -> MatcherSet.of(matchers));
         return matchers;

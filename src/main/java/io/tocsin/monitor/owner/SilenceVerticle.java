@@ -53,6 +53,12 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     @Limit("silences that have not ended")
     private static final int MAX_SILENCES = 10_000;
 
+    /** The expressions of all silences may take an eighth of the heap, at about 80 bytes for each character that is written out. */
+    private static final long MAX_SIZE = Runtime.getRuntime().maxMemory() / 8 / 80;
+
+    /** A silence takes no more than one of so many parts of what is left, so that large ones leave room for small ones. */
+    private static final int PARTS = 4;
+
     /** How many of the nodes and alerts that it counts a preview names. */
     private static final int MAX_LISTED = 50;
 
@@ -198,6 +204,12 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
         } catch (AccountScope.Refused outside) {
             return failed(Failure.FORBIDDEN, outside.getMessage());
         }
+        if (!hasRoomFor(MatcherSet.size(silence.matchers()), now)) {
+            return failed(
+                    Failure.CONFLICT,
+                    "the regular expressions of all silences have their share of the heap; end some, use smaller"
+                            + " counts than in {1000}, or use matchers with =");
+        }
         return older.require(SilenceRequest.features(silence.matchers()))
                 .compose(supported -> Future.fromCompletionStage(store.addWithin(silence, MAX_SILENCES, now), context))
                 .compose(stored -> stored
@@ -215,6 +227,16 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
                 .compose(answer -> scope.isLimited()
                         ? withLeftOut(answer, SilenceRequest.matchers(request), silence, scope)
                         : Future.succeededFuture(answer));
+    }
+
+    private boolean hasRoomFor(long size, Instant now) {
+        return size == 0
+                || PARTS * size
+                                + silences.stored().stream()
+                                        .filter(other -> other.endsAt().isAfter(now))
+                                        .mapToLong(other -> MatcherSet.size(other.matchers()))
+                                        .sum()
+                        <= MAX_SIZE;
     }
 
     /** Warns if the matchers of the account keep a silence from open alerts, or from all the nodes, that were asked for. */

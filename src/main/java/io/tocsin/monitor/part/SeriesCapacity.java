@@ -6,17 +6,25 @@ import io.micrometer.core.instrument.search.Search;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.evaluate.SeriesGrowth;
 import io.tocsin.evaluate.SeriesLimit;
+import io.tocsin.model.Budget;
 import io.tocsin.platform.process.HeapNearlyFull;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How many series this process takes: as many as the settings allow and its heap has room for, and no new ones while that is nearly
- * full. Existing series go on. Finds out whether series are refused, for an alert about it, and whether other rules would fit.
+ * How many series this process takes: as many as the settings allow and the {@link Budget} of its heap has room for. Existing series
+ * go on. Finds out whose input is refused, for an alert about it, and whether other rules would fit.
  */
 public final class SeriesCapacity {
     /** How often {@link #problem} has to be called. */
@@ -34,14 +42,29 @@ public final class SeriesCapacity {
     /** An edit may always take one of so many parts of the heap, so that ordinary edits go on while the heap is nearly full. */
     private static final int PARTS = 20;
 
+    /** What the process takes without any series. */
+    private static final long OWN_BYTES = 64 << 20;
+
+    /** The reserve for what is urgent is one of so many parts of the heap. */
+    private static final int RESERVE_PARTS = 32;
+
+    /** The alert names so many kinds of input, and so many senders. */
+    private static final int MOST_NAMED = 3;
+
     private static final Logger LOG = LoggerFactory.getLogger(SeriesCapacity.class);
 
     private final int max;
     private final long heapBytes;
     private final HeapNearlyFull heap = new HeapNearlyFull();
     private final SeriesLimit evaluated;
+    private final Budget budget;
+
+    /** By key: the first refusal of each, and when the last one was. */
+    private final Map<String, Budget.Refusal> refusals = new LinkedHashMap<>();
+
+    private final Map<String, Instant> refusedAt = new HashMap<>();
+    private String reason;
     private double refused;
-    private Instant lastRefusal;
     private String problem;
 
     /** At most so many series in all monitored clusters. */
@@ -52,7 +75,10 @@ public final class SeriesCapacity {
     SeriesCapacity(int max, long heapBytes) {
         this.max = max;
         this.heapBytes = heapBytes;
-        this.evaluated = new SeriesLimit((int) Math.min(max, room()), heap);
+        // the last quarter of the heap is for requests and garbage
+        this.budget =
+                new Budget(Math.max(heapBytes / 4, heapBytes / 4 * 3 - OWN_BYTES), heapBytes / RESERVE_PARTS, heap);
+        this.evaluated = new SeriesLimit((int) Math.min(max, room()), budget);
     }
 
     private long room() {
@@ -64,9 +90,9 @@ public final class SeriesCapacity {
         return evaluated;
     }
 
-    /** For the series that collectors remember. */
-    public SeriesLimit forCollectors() {
-        return new SeriesLimit(Integer.MAX_VALUE, heap);
+    /** For what collectors remember, which has the same room. */
+    public Budget forCollectors() {
+        return budget;
     }
 
     /**
@@ -89,28 +115,64 @@ public final class SeriesCapacity {
                         + " MB to spare; name fewer metrics, raise -Xmx or drop series";
     }
 
-    /** Why series were refused lately; null if none were. Has to be called every {@link #CHECK_EVERY}. */
+    /** Whose input was refused lately, and why; null if none was. Has to be called every {@link #CHECK_EVERY}. */
     public String problem(MeterRegistry registry, Instant now) {
-        double total = sum(registry.find("tocsin_readings_total").tag("outcome", "full"))
-                + sum(registry.find("tocsin_collect_dropped_total").tag("reason", "max_series"));
+        refusedAt.values().removeIf(last -> !now.isBefore(last.plus(OVER_AFTER)));
+        refusals.keySet().retainAll(refusedAt.keySet());
+        budget.drainRefusals().forEach(one -> note(one.getKey(), one.getValue(), now));
+        double total = sum(registry.find("tocsin_collect_dropped_total").tag("reason", "max_series"));
         if (total > refused) {
             refused = total;
-            lastRefusal = now;
-            if (problem == null) {
-                problem = "new series are refused: " + reason();
-                LOG.warn(LogFamily.FAILURE, "❌ {}; existing series go on", problem);
-            }
-        } else if (problem != null && !now.isBefore(lastRefusal.plus(OVER_AFTER))) {
-            problem = null;
+            note("groups", new Budget.Refusal("new series of histograms and computed readings", null, false), now);
+        }
+        String before = problem;
+        problem = refusals.isEmpty() ? null : describe();
+        if (problem != null && !problem.equals(before)) {
+            LOG.warn(LogFamily.FAILURE, "❌ {}; existing series go on", problem);
+        } else if (problem == null && before != null) {
             LOG.info(LogFamily.SUCCESS, "★ new series are taken again");
         }
         return problem;
     }
 
+    /** Whether the {@link #problem} is that a critical alert was refused. */
+    public boolean isCritical() {
+        return refusals.values().stream().anyMatch(Budget.Refusal::critical);
+    }
+
+    private void note(String key, Budget.Refusal refusal, Instant now) {
+        long alike = refusals.values().stream()
+                .filter(one -> (one.from() == null) == (refusal.from() == null) && one.critical() == refusal.critical())
+                .count();
+        if (refusals.containsKey(key) || alike < MOST_NAMED) {
+            reason = refusals.containsKey(key) ? reason : reason();
+            refusals.putIfAbsent(key, refusal);
+            refusedAt.put(key, now);
+        }
+    }
+
+    private String describe() {
+        String what = named(Budget.Refusal::what);
+        String from = named(Budget.Refusal::from);
+        return (what.isEmpty() ? "new series" : what) + " are refused: " + reason
+                + (from.isEmpty() ? "" : "; sent from " + from);
+    }
+
+    private String named(Function<Budget.Refusal, String> part) {
+        return refusals.values().stream()
+                .sorted(Comparator.comparing(one -> !one.critical()))
+                .map(part)
+                .filter(Objects::nonNull)
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+
     private String reason() {
         String ofHeap = "the heap of " + (heapBytes >> 20) + " MB";
         if (!evaluated.isReached()) {
-            return ofHeap + " is nearly full (-Xmx)";
+            return max < room() && evaluated.held() > max / 2
+                    ? "they exceed their share of the " + max + " series (telemetry.max_series)"
+                    : "they exceed their share of " + ofHeap + " (-Xmx)";
         }
         return max <= room()
                 ? "there are " + max + " already (telemetry.max_series)"

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.readings;
 
+import io.tocsin.model.Footprint;
 import io.tocsin.model.Head;
 import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Limit;
@@ -29,6 +30,9 @@ public final class TimingWindows {
     private final Duration length;
     private final Map<String, Operation> operations = new LinkedHashMap<>();
     private Instant end;
+
+    /** Operations with long labels count as so many further ones. */
+    private long surplus;
 
     private static final class Operation {
         private final Timing first;
@@ -77,8 +81,11 @@ public final class TimingWindows {
         }
         // any reading of the operation names the series that its timings make
         String name = new ThroughputMetric(timing.head(), timing.operation(), null, null, 0).key();
-        if (operations.size() >= MAX_OPERATIONS && !operations.containsKey(name)) {
-            return false;
+        if (!operations.containsKey(name)) {
+            if (operations.size() + surplus >= MAX_OPERATIONS) {
+                return false;
+            }
+            surplus += Footprint.excess(timing) / Footprint.SERIES;
         }
         Operation operation = operations.computeIfAbsent(name, key -> new Operation(timing));
         operation.add(Math.min(MAX_MICROS, Math.max(0, Math.round(timing.durationMs() * 1000))));
@@ -103,6 +110,7 @@ public final class TimingWindows {
         List<Reading> readings = new ArrayList<>();
         operations.values().forEach(operation -> addReadings(operation, readings));
         operations.clear();
+        surplus = 0;
         end = null;
         return readings;
     }

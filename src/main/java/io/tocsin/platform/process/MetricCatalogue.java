@@ -49,7 +49,7 @@ public final class MetricCatalogue {
             tocsin_rerouted_total | Readings forwarded again because the owner had changed |
             tocsin_config_reloads_total | Reloads of the configuration by result | result=failed,refused,taken,unchanged
             tocsin_rules_reloads_total | Rule reloads by result | result=failed,refused,taken,unchanged
-            tocsin_scrape_rejected_total | Lines of scrapes that were left out; future and old refer to their time stamps | reason=duplicate,future,invalid,old
+            tocsin_scrape_rejected_total | Lines of scrapes that were left out; future and old refer to their time stamps | reason=duplicate,full,future,invalid,old
             tocsin_scrapes_total | Scrapes of targets | outcome=fail,pass,timeout
             tocsin_series_refused_total | Refused requests for the last hour of a series | reason=too many wait
             tocsin_shelf_dropped_total | Replicated readings that the next owner could not read | reason=not packed by a member

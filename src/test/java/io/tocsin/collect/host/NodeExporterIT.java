@@ -8,12 +8,12 @@ import io.tocsin.DebianPackage;
 import io.tocsin.FreePorts;
 import io.tocsin.Slow;
 import io.tocsin.collect.MappingSettings;
-import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.metrics.ExpositionText;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
+import io.tocsin.model.Budget;
 import io.tocsin.model.Metric;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Telemetry;
@@ -71,7 +71,7 @@ class NodeExporterIT {
                         .exporters(),
                 Set.of(),
                 100_000,
-                SeriesPlaces.UNLIMITED,
+                Budget.unlimited(),
                 new SimpleMeterRegistry());
         ExpositionText source = new ExpositionText(mapper, Map.of("job", "node", "instance", "here:9100"));
         List<Sampler> host = host();

@@ -238,7 +238,7 @@ class TelemetryProtocolTest {
 
     @Test
     void bodiesOfOtherCollectorsCountToo() throws Exception {
-        clusterRouter.collector.bodyBytes().set(BodyLimit.MOST_HELD);
+        clusterRouter.collector.bodyBytes().set(BodyLimit.MOST_WITH_RESERVE);
         var answer = post(GOOD);
         assertThat(answer.statusCode()).isEqualTo(503);
         assertThat(json(answer).getString("error")).contains("too many bodies are being read");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.collect.MappingSettings;
-import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.metrics.ExporterSettings.Computed;
 import io.tocsin.collect.metrics.ExporterSettings.Term;
 import io.tocsin.config.ConfigLoader;
@@ -15,6 +14,7 @@ import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
+import io.tocsin.model.Budget;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Metric;
 import java.io.IOException;
@@ -90,7 +90,7 @@ class ExportersConfigTest {
     void expressionsCountSeriesAndTakeTheHighestAndNumbers(String expression, double value) throws Exception {
         Files.writeString(exporter, "{drop: [a, count], metric: {c: {value: '" + expression + "'}}}");
         MetricsMapper mapper = new MetricsMapper(
-                MappingSettings.DEFAULT, load(), Set.of(), 100, SeriesPlaces.UNLIMITED, new SimpleMeterRegistry());
+                MappingSettings.DEFAULT, load(), Set.of(), 100, Budget.unlimited(), new SimpleMeterRegistry());
         List<MetricSeries> series = List.of(
                 mapper.series("a", MetricType.GAUGE, Map.of("node", "n1", "n", "1")),
                 mapper.series("a", MetricType.GAUGE, Map.of("node", "n1", "n", "2")),

@@ -2,9 +2,9 @@ package io.tocsin.collect.metrics;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.collect.MappingSettings;
-import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
+import io.tocsin.model.Budget;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -31,6 +31,6 @@ public final class ShippedMappings {
                 .sources()
                 .exporters();
         return new MetricsMapper(
-                MappingSettings.DEFAULT, exporters, Set.of(), 1000, SeriesPlaces.UNLIMITED, new SimpleMeterRegistry());
+                MappingSettings.DEFAULT, exporters, Set.of(), 1000, Budget.unlimited(), new SimpleMeterRegistry());
     }
 }

@@ -3,6 +3,7 @@ package io.tocsin.collect.push;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.RequestBudget;
 import io.tocsin.collect.metrics.MetricType;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.model.Metric;
@@ -23,7 +24,7 @@ class AppearingCounterTest {
     private void push(String name, String instance, int second) {
         KnownSeries series = finder.series(name, MetricType.COUNTER, Map.of("job", "shop", "instance", instance));
         for (Instant at : new Instant[] {START.plusSeconds(second), START.plusSeconds(second + 1)}) {
-            PushedSamples request = new PushedSamples(mapper, at, 10);
+            PushedSamples request = new PushedSamples(mapper, at, 10, RequestBudget.withRoomFor(32 << 20));
             request.add(series, 1, at.toEpochMilli());
             request.decoded().accepted().stream()
                     .map(Metric.class::cast)

@@ -7,18 +7,16 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.compression.Snappy;
 import io.tocsin.bus.InvalidMessage;
+import io.tocsin.collect.RequestBudget;
 import io.tocsin.serve.BodyLimit;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Bodies that Netty has compressed, and the same with wrong bytes. */
 class DecompressorTest {
     private static final int LIMIT = 1 << 20;
 
-    private final AtomicLong held = new AtomicLong();
-    private final Decompressor decompressor = new Decompressor(BodyLimit.shared(LIMIT, "a setting", held));
+    private final Decompressor decompressor = new Decompressor(BodyLimit.shared(LIMIT, "a setting", null));
     private final Random random = new Random(7);
 
     private byte[] plain(int length) {
@@ -41,7 +39,7 @@ class DecompressorTest {
     }
 
     private byte[] open(byte[] body) {
-        return decompressor.open(body, Decompressor.Encoding.SNAPPY, Function.identity());
+        return decompressor.open(body, Decompressor.Encoding.SNAPPY, RequestBudget.withRoomFor(32 << 20));
     }
 
     @Test
@@ -50,7 +48,6 @@ class DecompressorTest {
             byte[] plain = plain(length);
             assertThat(open(compressed(plain))).as("%s bytes", length).isEqualTo(plain);
         }
-        assertThat(held).hasValue(0);
     }
 
     @Test
@@ -68,6 +65,5 @@ class DecompressorTest {
             }
         }
         assertThat(refused).isGreaterThan(1000);
-        assertThat(held).hasValue(0);
     }
 }

@@ -24,6 +24,7 @@ import io.opentelemetry.proto.resource.v1.Resource;
 import io.tocsin.bus.Decoded;
 import io.tocsin.bus.InvalidMessage;
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.RequestBudget;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Percentile;
@@ -46,7 +47,7 @@ class OtlpDecoderTest {
     private final ResourceLabels labels = new ResourceLabels(MappingSettings.DEFAULT, List.of("service.name"));
 
     private Decoded decode(byte[] body) {
-        PushedSamples samples = new PushedSamples(mapper, NOW, 1000);
+        PushedSamples samples = new PushedSamples(mapper, NOW, 1000, RequestBudget.withRoomFor(32 << 20));
         OtlpDecoder.decode(body, finder, labels, samples);
         return samples.decoded();
     }
@@ -284,7 +285,8 @@ class OtlpDecoderTest {
                      {"key": "service.name", "value": {"stringValue": "shop"}}]}}]}
                 """.formatted(nanos(1), nanos(0)).getBytes(StandardCharsets.UTF_8);
 
-        List<Telemetry> read = decode(OtlpJson.toProtobuf(json)).accepted();
+        List<Telemetry> read = decode(OtlpJson.toProtobuf(json, RequestBudget.withRoomFor(32 << 20)))
+                .accepted();
         List<Telemetry> same = decode(request(
                         gauge("db.client.connections", "{connection}", 17),
                         sum(AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE, false, 0, 5)))
@@ -295,14 +297,18 @@ class OtlpDecoderTest {
 
     @Test
     void wrongJsonIsRefusedWithItsPlace() {
-        assertThatThrownBy(() -> OtlpJson.toProtobuf("[]".getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() ->
+                        OtlpJson.toProtobuf("[]".getBytes(StandardCharsets.UTF_8), RequestBudget.withRoomFor(32 << 20)))
                 .isInstanceOf(InvalidMessage.class);
-        assertThatThrownBy(() -> OtlpJson.toProtobuf("{\"resourceMetrics\":[{]".getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() -> OtlpJson.toProtobuf(
+                        "{\"resourceMetrics\":[{]".getBytes(StandardCharsets.UTF_8),
+                        RequestBudget.withRoomFor(32 << 20)))
                 .isInstanceOf(InvalidMessage.class);
-        assertThatThrownBy(() -> OtlpJson.toProtobuf("""
+        assertThatThrownBy(() ->
+                        OtlpJson.toProtobuf("""
                         {"resourceMetrics": [{"scopeMetrics": [{"metrics": [
                           {"gauge": {"dataPoints": [{"timeUnixNano": "soon"}]}}]}]}]}
-                        """.getBytes(StandardCharsets.UTF_8)))
+                        """.getBytes(StandardCharsets.UTF_8), RequestBudget.withRoomFor(32 << 20)))
                 .isInstanceOf(InvalidMessage.class)
                 .hasMessageContainingAll("line 2", "timeUnixNano", "a number", "soon");
         assertThatThrownBy(() -> decode(new byte[] {10, 99, 1})).isInstanceOf(InvalidMessage.class);

@@ -17,6 +17,7 @@ import io.opentelemetry.sdk.metrics.export.PeriodicMetricReader;
 import io.opentelemetry.sdk.resources.Resource;
 import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.RequestBudget;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Metric;
@@ -103,7 +104,7 @@ class OtlpProtocolTest {
         assertThat(json.statusCode()).isEqualTo(200);
         assertThat(json(json)).isEqualTo(new JsonObject());
 
-        byte[] protobuf = OtlpJson.toProtobuf(request(GOOD));
+        byte[] protobuf = OtlpJson.toProtobuf(request(GOOD), RequestBudget.withRoomFor(32 << 20));
         HttpResponse<byte[]> second =
                 send("/api/v1/otlp/v1/metrics", gzip(protobuf), PROTOBUF, "Content-Encoding", "gzip");
         assertThat(second.statusCode()).isEqualTo(200);
@@ -119,7 +120,8 @@ class OtlpProtocolTest {
         assertThat(partial.getString("rejectedDataPoints")).isEqualTo("1");
         assertThat(partial.getString("errorMessage")).contains("__name__");
 
-        HttpResponse<byte[]> protobuf = send("/v1/metrics", OtlpJson.toProtobuf(request(GOOD, BAD)), PROTOBUF);
+        HttpResponse<byte[]> protobuf = send(
+                "/v1/metrics", OtlpJson.toProtobuf(request(GOOD, BAD), RequestBudget.withRoomFor(32 << 20)), PROTOBUF);
         var read = ExportMetricsServiceResponse.parseFrom(protobuf.body()).getPartialSuccess();
         assertThat(read.getRejectedDataPoints()).isEqualTo(1);
         assertThat(read.getErrorMessage()).isEqualTo(partial.getString("errorMessage"));

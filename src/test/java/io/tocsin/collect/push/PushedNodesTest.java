@@ -3,6 +3,7 @@ package io.tocsin.collect.push;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.RequestBudget;
 import io.tocsin.collect.metrics.MetricType;
 import io.tocsin.collect.metrics.SampleBatch;
 import io.tocsin.collect.metrics.ShippedMappings;
@@ -38,7 +39,7 @@ class PushedNodesTest {
 
     private List<Telemetry> push(int second, String... samples) {
         Instant now = MonitorFixture.at(second);
-        PushedSamples request = new PushedSamples(finder.mapper(), now, 100);
+        PushedSamples request = new PushedSamples(finder.mapper(), now, 100, RequestBudget.withRoomFor(32 << 20));
         for (String sample : samples) {
             int blank = sample.lastIndexOf(' ');
             double value = sample.endsWith("stale") ? SampleBatch.END : Double.parseDouble(sample.substring(blank));

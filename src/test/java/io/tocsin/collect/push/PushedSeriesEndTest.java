@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.collect.EndOfSeriesCases;
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.RequestBudget;
 import io.tocsin.collect.metrics.MetricType;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
@@ -47,7 +48,7 @@ class PushedSeriesEndTest extends EndOfSeriesCases {
         samples.put("up", lines.isEmpty() ? 0.0 : 1.0);
         samples.put("scrape_samples_scraped", (double) lines.size());
         samples.remove(behind);
-        request = new PushedSamples(finder.mapper(), now, 100_000);
+        request = new PushedSamples(finder.mapper(), now, 100_000, RequestBudget.withRoomFor(32 << 20));
         samples.forEach(
                 (series, value) -> request.add(known.computeIfAbsent(series, this::find), value, now.toEpochMilli()));
         return request.decoded().accepted();

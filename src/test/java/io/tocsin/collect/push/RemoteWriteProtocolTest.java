@@ -1,6 +1,7 @@
 package io.tocsin.collect.push;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.tocsin.bench.load.WriteRequests;
 import io.tocsin.bench.load.WriteRequests.Sample;
@@ -232,6 +233,9 @@ class RemoteWriteProtocolTest {
     @Test
     void bodiesOfOtherCollectorsCountToo() throws Exception {
         clusterRouter.collector.bodyBytes().set(BodyLimit.MOST_HELD);
+        assertThat(write(GOOD).statusCode()).as("a small request").isEqualTo(204);
+        await().until(() -> clusterRouter.collector.bodyBytes().get() == BodyLimit.MOST_HELD);
+        clusterRouter.collector.bodyBytes().set(BodyLimit.MOST_WITH_RESERVE);
         assertThat(write(GOOD).statusCode()).isEqualTo(503);
         clusterRouter.collector.bodyBytes().set(0);
         assertThat(write(GOOD).statusCode()).isEqualTo(204);

@@ -4,6 +4,7 @@ import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.RequestBudget;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
@@ -101,9 +102,10 @@ class ReplicasTest {
                        {"name": "jobs", "sum": {"isMonotonic": true, "aggregationTemporality": 2,
                         "dataPoints": [{"timeUnixNano": "%3$d", "asInt": "%5$d"}]}}]}]}]}
                     """.formatted(stage, id, at(second).toEpochMilli() * 1_000_000, queue, jobsBefore + second - began);
-            PushedSamples samples = new PushedSamples(finder.mapper(), at(second), 100);
+            PushedSamples samples =
+                    new PushedSamples(finder.mapper(), at(second), 100, RequestBudget.withRoomFor(32 << 20));
             OtlpDecoder.decode(
-                    OtlpJson.toProtobuf(json.getBytes(StandardCharsets.UTF_8)),
+                    OtlpJson.toProtobuf(json.getBytes(StandardCharsets.UTF_8), samples.budget()),
                     finder,
                     new ResourceLabels(MappingSettings.DEFAULT, labels),
                     samples);

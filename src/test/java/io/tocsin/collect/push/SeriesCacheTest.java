@@ -2,34 +2,24 @@ package io.tocsin.collect.push;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.collect.SeriesPlaces;
+import io.tocsin.model.Budget;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class SeriesCacheTest {
-    private int places = Integer.MAX_VALUE;
-    private long nanos;
-    private final SeriesCache cache = new SeriesCache(
-            new SeriesPlaces() {
-                @Override
-                public boolean acquire() {
-                    return places > 0 && places-- > 0;
-                }
+    private static final int BYTES = 1_000_000;
 
-                @Override
-                public void release(int series) {
-                    places += series;
-                }
-            },
-            () -> nanos);
+    private final Budget budget = new Budget(BYTES, 0, () -> false);
+    private long nanos;
+    private final SeriesCache cache = new SeriesCache(budget, () -> nanos);
 
     @Test
-    void seriesWithoutSamplesAreForgottenAndGiveTheirPlacesBack() {
-        places = 2;
+    void seriesWithoutSamplesAreForgottenAndGiveTheirBytesBack() {
+        // two series of different names
+        budget.add(BYTES - 800);
         assertThat(find(1, "first")).isEqualTo("first");
         assertThat(find(2, "first")).isEqualTo("first");
-        find(3, "refused");
-        assertThat(find(3, "not remembered")).isEqualTo("not remembered");
+        assertThat(find(3, "refused")).isEqualTo(KnownSeries.NO_ROOM.fault());
         assertThat(cache.size()).isEqualTo(2);
 
         for (int i = 0; i < 3; i++) {
@@ -38,7 +28,7 @@ class SeriesCacheTest {
             assertThat(find(1, "again")).isEqualTo("first");
         }
         assertThat(find(3, "again")).isEqualTo("new");
-        assertThat(find(2, "again")).isEqualTo("again");
+        assertThat(find(2, "again")).isNotEqualTo("first");
     }
 
     @Test
@@ -53,12 +43,19 @@ class SeriesCacheTest {
 
         cache.clear();
         assertThat(cache.size()).isZero();
+        assertThat(budget.free(false)).isEqualTo(BYTES);
         assertThat(find(1, "again")).isEqualTo("again");
     }
 
     private String find(int number, String created) {
         SeriesKey key = new SeriesKey();
         key.append(new byte[] {1, 2, 3, (byte) number}, 0, 4);
-        return cache.find(key.end(), () -> KnownSeries.refused(created)).fault();
+        return cache.find(key.end(), () -> {
+                    SeriesCache.Claim claim = cache.admit("m" + number, "n" + number);
+                    return claim == null
+                            ? KnownSeries.NO_ROOM
+                            : KnownSeries.refused(created).with(claim);
+                })
+                .fault();
     }
 }

@@ -10,6 +10,7 @@ import io.tocsin.bench.load.WriteRequests.Sample;
 import io.tocsin.bus.Decoded;
 import io.tocsin.bus.InvalidMessage;
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.RequestBudget;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
 import io.tocsin.model.LatencyMetric;
@@ -33,13 +34,13 @@ class WriteRequestDecoderTest {
     private final SeriesFinder finder = new SeriesFinder(mapper, MappingSettings.DEFAULT);
 
     private Decoded decode1(byte[] body) {
-        PushedSamples samples = new PushedSamples(mapper, NOW, 100);
+        PushedSamples samples = new PushedSamples(mapper, NOW, 100, RequestBudget.withRoomFor(32 << 20));
         WriteRequestDecoder.decode1(body, finder, samples);
         return samples.decoded();
     }
 
     private Decoded decode2(byte[] body) {
-        PushedSamples samples = new PushedSamples(mapper, NOW, 100);
+        PushedSamples samples = new PushedSamples(mapper, NOW, 100, RequestBudget.withRoomFor(32 << 20));
         WriteRequestDecoder.decode2(body, finder, samples);
         return samples.decoded();
     }

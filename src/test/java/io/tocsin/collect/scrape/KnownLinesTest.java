@@ -3,8 +3,8 @@ package io.tocsin.collect.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.metrics.SampleBatch;
+import io.tocsin.model.Budget;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,22 +13,23 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A line is parsed once for each target and kept once for all of them, however the pages change. */
 class KnownLinesTest {
+    private static final int BYTES = 1 << 30;
+
     private final SharedLines shared = new SharedLines();
-    private final AtomicInteger places = new AtomicInteger();
+    private final Budget budget = new Budget(BYTES, 0, () -> false);
     private final List<String> parsed = new ArrayList<>();
     private final ExpositionParser<String> parser = new ExpositionParser<>(
             (name, type, labels) -> {
                 parsed.add(name);
                 return name;
             },
-            SeriesPlaces.of(() -> places.incrementAndGet() > 0, count -> places.addAndGet(-count)),
+            budget,
             shared,
             Integer.MAX_VALUE,
             null);
@@ -43,8 +44,8 @@ class KnownLinesTest {
     @Test
     void targetsShareTheTextOfALineButNotItsSeries() throws Exception {
         byte[] page = page(List.of("load"));
-        var one = new KnownLines<>((name, type, labels) -> "web-1", SeriesPlaces.UNLIMITED, shared).begin(any -> {});
-        var other = new KnownLines<>((name, type, labels) -> "web-2", SeriesPlaces.UNLIMITED, shared).begin(any -> {});
+        var one = new KnownLines<>((name, type, labels) -> "web-1", Budget.unlimited(), shared).begin(any -> {});
+        var other = new KnownLines<>((name, type, labels) -> "web-2", Budget.unlimited(), shared).begin(any -> {});
 
         assertThat(one.next(page, 0, page.length)).isSameAs(other.next(page, 0, page.length));
         assertThat(List.of(one.series(), other.series())).containsExactly("web-1", "web-2");
@@ -87,8 +88,39 @@ class KnownLinesTest {
                             .toList());
             known.addAll(names);
             ended.forEach(known::remove);
-            assertThat(places).hasValue(known.size());
         }
+        parser.end((series, value, time) -> {});
+        assertThat(budget.free(false)).isEqualTo(BYTES);
+    }
+
+    /** Returns the samples that are taken of a page with so many series. */
+    private int scrape(int series) {
+        byte[] page = IntStream.range(0, series)
+                .mapToObj(i -> "m" + (100_000 + i) + " 1\n")
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.UTF_8);
+        return parser.parse(page, page.length, false, 0, (one, value, time) -> {})
+                .samples();
+    }
+
+    @Test
+    void oversizedPageGetsLittleHoweverOftenItIsScrapedAndIsNotParsedBeyondThat() {
+        budget.add(BYTES - 1_000_000);
+        int taken = scrape(20_000);
+
+        assertThat(taken).isBetween(100, 300);
+        assertThat(scrape(20_000)).isEqualTo(taken);
+        assertThat(parsed).hasSize(taken);
+        assertThat(budget.free(false)).isGreaterThan(875_000);
+    }
+
+    @Test
+    void largePageThatFitsIsTakenWholeAndKeepsItsSeriesWhenTheRoomRunsOut() {
+        budget.add(BYTES - 1_000_000);
+        assertThat(scrape(1000)).isEqualTo(1000);
+        budget.add(BYTES);
+
+        assertThat(scrape(1001)).isEqualTo(1000);
     }
 
     @Test

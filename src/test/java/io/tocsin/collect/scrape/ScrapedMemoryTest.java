@@ -78,7 +78,7 @@ class ScrapedMemoryTest extends SharedRulesFixture {
                     mapper, TargetDiscoveryTest.job("node", List.of(), List.of(), List.of(), TTL), target, at(second));
             parser = new ExpositionParser<>(
                     (name, type, own) -> pages.found(mapper.series(name, type, target.labelsOf(own, false))),
-                    mapper.places(),
+                    mapper.budget(),
                     lines,
                     100_000,
                     null);

@@ -32,7 +32,7 @@ class ScrapedSeriesEndTest extends EndOfSeriesCases {
                 mapper, TargetDiscoveryTest.job("db", List.of(), List.of(), List.of(), TTL), target, now);
         parser = new ExpositionParser<>(
                 (name, type, own) -> pages.found(mapper.series(name, type, target.labelsOf(own, false))),
-                mapper.places(),
+                mapper.budget(),
                 new SharedLines(),
                 100_000,
                 null);

@@ -23,6 +23,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Silences while no lane answers how many alerts they match. */
 @ExtendWith(VertxExtension.class)
 class SilenceVerticleTest {
+    private static final String LARGE = "a{1000}b{1000}c{1000}d{1000}e{1000}f{1000}g{1000}".repeat(7);
     private static final Instant NOW = Instant.parse("2026-03-02T10:00:00Z");
 
     private final TestPorts ports = TestPorts.create();
@@ -102,6 +104,31 @@ class SilenceVerticleTest {
         otherSchema = upgraded;
         silences.add(request, AccountScope.ALL).await();
         assertThat(store.stored()).hasSize(1);
+    }
+
+    private JsonObject addWith(List<String> matchers) {
+        JsonObject request = JsonObject.of("matchers", new JsonArray(matchers), "for", "1h", "created_by", "ann");
+        return silences.add(request, AccountScope.ALL).await();
+    }
+
+    @Test
+    void largeExpressionsCountTogetherInASilence() {
+        assertThatThrownBy(() -> addWith(List.of("a=~" + LARGE, "b=~" + LARGE)))
+                .hasMessageContaining("allowed: 60000 in all");
+        assertThat(store.stored()).isEmpty();
+    }
+
+    @Test
+    void storedExpressionsOfAnEarlierReleaseOpenAndLeaveRoomOnlyForSilencesWithoutOne() {
+        List<LabelMatcher> large = Collections.nCopies(32, new LabelMatcher("a", LARGE, true, true));
+        long fit = Runtime.getRuntime().maxMemory() / 8 / 80 / (32 * 49_000);
+        for (int i = 0; i <= fit; i++) {
+            store.save(new Silence("old" + i, large, NOW, NOW.plusSeconds(60), "ann", "", NOW));
+        }
+        assertThat(silences.list().await().getJsonArray("silences")).hasSize((int) fit + 1);
+
+        assertThatThrownBy(() -> addWith(List.of("node=~web-.+"))).hasMessageContaining("their share of the heap");
+        assertThat(addWith(List.of("node=~web-1|web-2")).getString("state")).isEqualTo("active");
     }
 
     @Test

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.evaluate.SeriesGrowth;
+import io.tocsin.model.Budget;
 import java.time.Instant;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,10 +25,31 @@ class SeriesCapacityTest {
         long acquired = IntStream.range(0, 5000)
                 .filter(any -> capacity.forLanes().acquire())
                 .count();
-        registry.counter("tocsin_readings_total", "outcome", "full").increment();
+        capacity.forCollectors().refused("m", () -> new Budget.Refusal("new series", null, false));
 
         assertThat(acquired).isEqualTo(taken);
         assertThat(capacity.problem(registry, Instant.EPOCH)).isEqualTo("new series are refused: " + reason);
+    }
+
+    @Test
+    void oneProblemNamesWhatIsRefusedAndWhoSendsItUntilFiveMinutesHavePassed() {
+        SeriesCapacity capacity = new SeriesCapacity(1_000_000, 256 << 20);
+        MeterRegistry registry = new SimpleMeterRegistry();
+        Budget budget = capacity.forCollectors();
+        budget.refused("a", () -> new Budget.Refusal("new alerts Slow from prometheus-1", null, false));
+        budget.refused("b", () -> new Budget.Refusal(null, "10.0.0.7 by alertmanager", false));
+
+        assertThat(capacity.problem(registry, Instant.EPOCH))
+                .isEqualTo(
+                        "new alerts Slow from prometheus-1 are refused: they exceed their share of the heap of 256 MB (-Xmx);"
+                                + " sent from 10.0.0.7 by alertmanager");
+        assertThat(capacity.isCritical()).isFalse();
+
+        budget.refused("c", () -> new Budget.Refusal("new critical alerts Down", null, true));
+        assertThat(capacity.problem(registry, Instant.ofEpochSecond(300)))
+                .startsWith("new critical alerts Down are refused");
+        assertThat(capacity.isCritical()).isTrue();
+        assertThat(capacity.problem(registry, Instant.ofEpochSecond(600))).isNull();
     }
 
     @ParameterizedTest
