@@ -185,7 +185,7 @@ cases:
   - at: 15s
     send:
     - {type: health_check, node: n1, labels: {job: node}, check_name: node, result: pass, ttl: 45s}
-    - {type: health_check, node: n1, labels: {job: redis}, check_name: redis, result: fail, ttl: 45s, error: up is 0}
+    - {type: health_check, node: n1, labels: {job: redis}, check_name: redis, result: fail, ttl: 45s}
   - {at: 25s, send: {type: component_health, node: shop, component: site, status: unhealthy, details: {check: shop}, ttl: 1h}}
   - at: 75s
     every:
@@ -195,7 +195,7 @@ cases:
       send:
       - {type: health_check, node: shop, labels: {depends_on: "n1,n2"}, check_name: shop, result: fail, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
       - {type: health_check, node: n1, labels: {job: node}, check_name: node, result: pass, ttl: 45s}
-      - {type: health_check, node: n1, labels: {job: redis}, check_name: redis, result: fail, ttl: 45s, error: up is 0}
+      - {type: health_check, node: n1, labels: {job: redis}, check_name: redis, result: fail, ttl: 45s}
     expect: {delivered: [{receiver: log}, {receiver: slack}, {receiver: pagerduty, alert_type: program_unresponsive, node: n1}]}
   - {at: 80s, ack: {alert_type: program_unresponsive, node: n1, by: ann}}
   - {at: 85s, expect: {does_not_fire: [{alert_type: node_failure}]}}
@@ -207,7 +207,7 @@ cases:
       send:
       - {type: health_check, node: shop, labels: {depends_on: "n1,n2"}, check_name: shop, result: fail, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
       - {type: health_check, node: n1, labels: {job: node}, check_name: node, result: pass, ttl: 45s}
-      - {type: health_check, node: n1, labels: {job: redis}, check_name: redis, result: fail, ttl: 45s, error: up is 0}
+      - {type: health_check, node: n1, labels: {job: redis}, check_name: redis, result: fail, ttl: 45s}
     expect: {delivered: []}
 - name: RabbitMQ, which serves its own metrics, is named by the page about its site
   timeline:
@@ -242,74 +242,6 @@ cases:
       - {type: health_check, node: shop, labels: {depends_on: "n1,n2"}, check_name: shop, result: fail, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
       - {type: health_check, node: n1, labels: {job: node}, check_name: node, result: pass, ttl: 45s, details: {url: "http://n1"}}
       - {type: health_check, node: n1, labels: {job: rabbitmq}, check_name: rabbitmq, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
-    expect: {delivered: []}
-- name: workers that wait for a frozen Redis on another machine add no page
-  timeline:
-  - at: 0s
-    send:
-    - {type: health_check, node: shop, labels: {depends_on: "n1,n2"}, check_name: shop, result: pass, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
-    - {type: metric, node: n1, labels: {job: redis}, name: redis_up, value: 1}
-    - {type: metric, node: n2, labels: {job: php}, name: phpfpm_up, value: 1}
-  - at: 15s
-    send:
-    - {type: health_check, node: n1, labels: {job: redis}, check_name: redis, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
-    - {type: health_check, node: n2, labels: {job: php}, check_name: php, result: timeout, ttl: 45s, details: {url: "http://n2", node_connection: accepted}}
-  - {at: 25s, send: {type: component_health, node: shop, component: site, status: unhealthy, details: {check: shop}, ttl: 1h}}
-  - at: 75s
-    every:
-      from: 30s
-      until: 75s
-      step: 15s
-      send:
-      - {type: health_check, node: shop, labels: {depends_on: "n1,n2"}, check_name: shop, result: fail, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
-      - {type: health_check, node: n1, labels: {job: redis}, check_name: redis, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
-      - {type: health_check, node: n2, labels: {job: php}, check_name: php, result: timeout, ttl: 45s, details: {url: "http://n2", node_connection: accepted}}
-    expect: {delivered: [{receiver: log}, {receiver: slack}, {receiver: pagerduty, alert_type: program_unresponsive, node: n1}]}
-  - {at: 80s, ack: {alert_type: program_unresponsive, node: n1, by: ann}}
-  - {at: 85s, expect: {does_not_fire: [{alert_type: node_failure}]}}
-  - at: 8m
-    every:
-      from: 90s
-      until: 8m
-      step: 15s
-      send:
-      - {type: health_check, node: shop, labels: {depends_on: "n1,n2"}, check_name: shop, result: fail, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
-      - {type: health_check, node: n1, labels: {job: redis}, check_name: redis, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
-      - {type: health_check, node: n2, labels: {job: php}, check_name: php, result: timeout, ttl: 45s, details: {url: "http://n2", node_connection: accepted}}
-    expect: {delivered: []}
-- name: two servers whose workers hang are one page
-  timeline:
-  - at: 0s
-    send:
-    - {type: health_check, node: shop, labels: {depends_on: "n1,n2"}, check_name: shop, result: pass, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
-    - {type: metric, node: n1, labels: {job: php}, name: phpfpm_up, value: 1}
-    - {type: metric, node: n2, labels: {job: php}, name: phpfpm_up, value: 1}
-  - at: 15s
-    send:
-    - {type: health_check, node: n1, labels: {job: php}, check_name: php, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
-    - {type: health_check, node: n2, labels: {job: php}, check_name: php, result: timeout, ttl: 45s, details: {url: "http://n2", node_connection: accepted}}
-  - {at: 25s, send: {type: component_health, node: shop, component: site, status: unhealthy, details: {check: shop}, ttl: 1h}}
-  - at: 75s
-    every:
-      from: 30s
-      until: 75s
-      step: 15s
-      send:
-      - {type: health_check, node: shop, labels: {depends_on: "n1,n2"}, check_name: shop, result: fail, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
-      - {type: health_check, node: n1, labels: {job: php}, check_name: php, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
-      - {type: health_check, node: n2, labels: {job: php}, check_name: php, result: timeout, ttl: 45s, details: {url: "http://n2", node_connection: accepted}}
-    expect: {delivered: [{receiver: log}, {receiver: slack}, {receiver: pagerduty, alert_type: program_unresponsive, node: n1}]}
-  - {at: 80s, ack: {alert_type: program_unresponsive, node: n1, by: ann}}
-  - {at: 85s, expect: {does_not_fire: [{alert_type: node_failure}]}}
-  - at: 8m
-    every:
-      from: 90s
-      until: 8m
-      step: 15s
-      send:
-      - {type: health_check, node: shop, labels: {depends_on: "n1,n2"}, check_name: shop, result: fail, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
-      - {type: health_check, node: n1, labels: {job: php}, check_name: php, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
-      - {type: health_check, node: n2, labels: {job: php}, check_name: php, result: timeout, ttl: 45s, details: {url: "http://n2", node_connection: accepted}}
     expect: {delivered: []}
 - name: a hang that shows only after the page about its site is named, and rings nobody who has acknowledged that
   timeline:

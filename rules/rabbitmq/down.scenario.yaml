@@ -15,3 +15,13 @@ cases:
     - {type: metric, node: n1, labels: {job: rabbitmq, instance: "n1:9001"}, name: rabbitmq_erlang_uptime_seconds, value: 1}
     - {type: health_check, node: n1, labels: {job: rabbitmq, instance: "n1:9001"}, check_name: rabbitmq, result: pass}
   - {at: 2m40s, expect: {alerts: [{alert_type: rabbitmq_down, state: resolved}]}}
+- name: the page about a site names a RabbitMQ that has just begun to hang
+  timeline:
+  - at: 0s
+    send:
+    - {type: metric, node: n1, labels: {job: rabbitmq}, name: rabbitmq_erlang_uptime_seconds, value: 1}
+    - {type: metric, node: shop, name: certificate_days_left, value: 60, labels: {depends_on: n1}}
+  - {at: 15s, send: {type: health_check, node: n1, labels: {job: rabbitmq}, check_name: rabbitmq, result: timeout, details: {node_connection: accepted}}}
+  - at: 25s
+    send: {type: component_health, node: shop, component: site, status: unhealthy, details: {check: site}}
+    expect: {alerts: [{alert_type: component_unhealthy, likely_cause: RabbitMQ is down on n1}]}

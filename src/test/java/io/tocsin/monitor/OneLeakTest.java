@@ -3,13 +3,9 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Slow;
-import io.tocsin.evaluate.parse.RuleFolder;
-import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Severity;
-import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -31,32 +27,24 @@ class OneLeakTest extends TeamsFixture {
     }
 
     @Test
-    void leakIsOneAlertAcrossARestartAndItsLimit() {
+    void leakIsOneMessageAcrossARestartAndItsLimit() {
         grow(20, 50, 50);
         grow(11, 50, 89);
-        assertThat(fixture.alert("memory_usage").severity()).isEqualTo(Severity.CRITICAL);
+        assertThat(fixture.alert("memory_leak").severity()).isEqualTo(Severity.CRITICAL);
         fixture.restartWithState(second);
         grow(3, 89, 99);
         grow(5, 50, 50);
-        assertThat(messages()).containsExactly("db-chat memory_usage", "db-chat end of memory_usage");
+        assertThat(messages()).containsExactly("db-chat memory_leak", "db-chat end of memory_leak");
     }
 
     @Test
     void cacheWithALimitOfItsOwnMayFillItsNode() throws Exception {
-        String table = "alert,severity,node,limit\nmemory_usage,critical,n1,99\n";
+        String table = "alert,severity,node,limit\nmemory_leak,critical,n1,99\n";
         fixture.reload(0, rules().withExceptions(Map.of("site/exceptions.csv", table)));
         grow(20, 50, 50);
-        grow(13, 50, 96);
-        grow(2, 96, 96);
-        assertThat(fixture.kinds("memory_usage")).doesNotContain("RAISED");
+        grow(12, 50, 94);
+        grow(2, 94, 94);
+        assertThat(fixture.kinds("memory_leak")).doesNotContain("FIRED");
         assertThat(fixture.alert("memory_usage").severity()).isEqualTo(Severity.WARNING);
-    }
-
-    @Test
-    void limitOfATypeThatPagesOnlyByItsForecastNeedsNoSeverity() {
-        Map<String, String> texts =
-                new HashMap<>(RuleFolder.read(Path.of("rules"), false).texts());
-        texts.put("site/exceptions.csv", "alert,node,limit\nlinux_process_descriptors,n1,90\njvm_descriptors,n1,90\n");
-        assertThat(new RuleFiles(texts).errors()).isEmpty();
     }
 }

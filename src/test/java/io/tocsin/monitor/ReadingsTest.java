@@ -102,7 +102,8 @@ class ReadingsTest extends SharedRulesFixture {
     @Test
     void seriesBeyondTheLimitAreRefusedAndCounted() {
         fixture.close();
-        fixture = new MonitorFixture(rules, 2);
+        // the window of its forecast counts as a second series of each node
+        fixture = new MonitorFixture(rules, 4);
         fixture.put(0, memory("n1", 0, 90), memory("n2", 0, 90), memory("n3", 0, 90));
         fixture.put(1, memory("n1", 1, 90), memory("n3", 1, 90));
         assertThat(fixture.monitor().counters().puts(PutResult.FULL)).isEqualTo(2);
@@ -116,7 +117,8 @@ class ReadingsTest extends SharedRulesFixture {
     @Test
     void closedMonitorReleasesItsSeries() {
         fixture.close();
-        fixture = new MonitorFixture(rules, 2);
+        // the window of its forecast counts as a second series of each node
+        fixture = new MonitorFixture(rules, 4);
         fixture.put(0, memory("n1", 0, 99), memory("n2", 0, 99));
         fixture.restart(10);
         fixture.restart(20);

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 /** Finds the rules that raise one type of alert, and those that depend on it, so that it can be tuned. */
 public final class AlertTypeRules {
     private static final Pattern ONE_TYPE = Pattern.compile("alertType\\s*==\\s*\"[^\"]*\"");
+    private static final Pattern SOME_TYPES = Pattern.compile("alertType\\s+in\\s*\\([\"\\w,\\s]+\\)");
     private static final Pattern TYPE_ENDING = Pattern.compile("alertType\\.endsWith\\(\"(\\w+)\"\\)");
 
     private final Map<String, String> texts;
@@ -112,7 +113,8 @@ public final class AlertTypeRules {
         Matcher ending = TYPE_ENDING.matcher(constraint);
         return ending.matches()
                 ? !alertType.endsWith(ending.group(1))
-                : ONE_TYPE.matcher(constraint).matches();
+                : ONE_TYPE.matcher(constraint).matches()
+                        || SOME_TYPES.matcher(constraint).matches();
     }
 
     /** Loosens the rules and rows that open such an alert. */

@@ -105,7 +105,7 @@ final class ExceptionCheck {
                             "write limit(…) around its number, which ./tocsin rules update does for the default rules that have one;"
                                     + " hold and becomes work without it"));
         }
-        if (selector.severity() == null && severities(limited).size() > 1) {
+        if (selector.severity() == null && severities(ofType).size() > 1) {
             return error(
                     row,
                     "it is not clear which limit of " + type + " is meant",

@@ -176,10 +176,6 @@ final class DefaultAlertsPage {
 
     /** A type that was proved with only some of its severities names those. */
     private String proof(List<RaisedAlert> ways) {
-        // a drill of the same type proves the limit, and not its forecast
-        if (ways.get(0).rule().file().equals("trend/leak.drl")) {
-            return "no drill";
-        }
         String type = ways.get(0).alertType();
         Set<String> severities = ways.stream().map(DefaultAlertsPage::severity).collect(Collectors.toSet());
         Set<String> real = recorded.getOrDefault(type, Set.of());
