@@ -29,6 +29,9 @@ public final class MetricsMapper {
     /** Among the labels of a sample: the name of its {@link ServiceInstance}, which its readings have as an info label. */
     public static final String SERVICE_INSTANCE = "__service_instance__";
 
+    /** Among the labels of a sample: it is from a container, so what it says of its node gets the info label {@code kind=container}. */
+    public static final String OF_CONTAINER = "__container__";
+
     /** Labels that tell which process a sample came from. */
     private static final Set<String> PROCESS = TargetLabels.PROCESS;
 
@@ -390,6 +393,9 @@ public final class MetricsMapper {
         info.removeIf(label -> !infoLabels.contains(label) && !(onePerNode && PROCESS.contains(label)));
         if (others.remove(Head.RELAYED) != null) {
             info.add(Head.RELAYED);
+        }
+        if (others.remove(OF_CONTAINER) != null && onePerNode && others.putIfAbsent("kind", "container") == null) {
+            info.add("kind");
         }
         String process = others.remove(SERVICE_INSTANCE);
         if (process != null && !onePerNode && others.putIfAbsent(ServiceInstance.LABEL, process) == null) {

@@ -18,6 +18,8 @@ final class ResourceLabels {
     private static final String INSTANCE = "instance";
     private static final String JOB = "job";
 
+    private static final List<String> OF_CONTAINER = List.of("container.id", "k8s.pod.name", "k8s.pod.uid");
+
     /** As Prometheus calls them. */
     private static final Map<String, String> KNOWN = Map.of(SERVICE, JOB, ID, INSTANCE);
 
@@ -48,6 +50,9 @@ final class ResourceLabels {
             // processes whose labels differ share no series, so they are no replicas of each other
             String service = String.join("/", labels.values());
             labels.put(MetricsMapper.SERVICE_INSTANCE, ServiceInstance.name(service, attributes.get(ID)));
+        }
+        if (OF_CONTAINER.stream().anyMatch(attributes::containsKey)) {
+            labels.put(MetricsMapper.OF_CONTAINER, "true");
         }
         String node = mapping.nodeOf(attributes);
         put(labels, mapping.node(), node == null ? attributes.get(SERVICE) : node);
