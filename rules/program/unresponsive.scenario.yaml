@@ -279,7 +279,7 @@ cases:
       - {type: health_check, node: shop, labels: {depends_on: "n1,n2"}, check_name: shop, result: pass, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
       - {type: health_check, node: n1, labels: {job: redis}, check_name: redis, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
       - {type: health_check, node: n1, labels: {job: apache}, check_name: apache, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
-      - {type: health_check, node: n1, labels: {job: memcached}, check_name: memcached, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
+      - {type: health_check, node: n1, labels: {job: memcached, instance: "n1:9150"}, check_name: memcached, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
       - {type: health_check, node: n1, labels: {job: node}, check_name: node, result: pass, ttl: 45s, details: {url: "http://n1"}}
       - {type: health_check, node: n2, labels: {job: node}, check_name: node, result: timeout, ttl: 45s, details: {url: "http://n2", node_connection: accepted}}
       - {type: health_check, node: n2, labels: {job: app}, check_name: app, result: pass, ttl: 45s, details: {url: "http://n2"}}
@@ -294,11 +294,33 @@ cases:
       - {type: health_check, node: shop, labels: {depends_on: "n1,n2"}, check_name: shop, result: fail, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
       - {type: health_check, node: n1, labels: {job: redis}, check_name: redis, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
       - {type: health_check, node: n1, labels: {job: apache}, check_name: apache, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
-      - {type: health_check, node: n1, labels: {job: memcached}, check_name: memcached, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
+      - {type: health_check, node: n1, labels: {job: memcached, instance: "n1:9150"}, check_name: memcached, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
       - {type: health_check, node: n1, labels: {job: node}, check_name: node, result: pass, ttl: 45s, details: {url: "http://n1"}}
       - {type: health_check, node: n2, labels: {job: node}, check_name: node, result: timeout, ttl: 45s, details: {url: "http://n2", node_connection: accepted}}
       - {type: health_check, node: n2, labels: {job: app}, check_name: app, result: pass, ttl: 45s, details: {url: "http://n2"}}
     expect: {does_not_fire: [{alert_type: program_unresponsive, severity: critical}]}
+- name: a site that works excuses neither a mail server, nor a worker, nor an error
+  timeline:
+  - at: 0s
+    send:
+    - {type: metric, node: n1, labels: {job: postfix}, name: postfix_up, value: 1}
+    - {type: metric, node: n1, labels: {job: redis}, name: redis_up, value: 1}
+  - at: 6m
+    every:
+      from: 15s
+      until: 6m
+      step: 15s
+      send:
+      - {type: health_check, node: n1, check_name: shop, result: pass, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
+      - {type: health_check, node: n1, labels: {job: node}, check_name: node, result: pass, ttl: 45s, details: {url: "http://n1"}}
+      - {type: health_check, node: n1, labels: {job: postfix}, check_name: postfix, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
+      - {type: health_check, node: n1, labels: {job: worker}, check_name: worker, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
+      - {type: health_check, node: n1, labels: {job: redis}, check_name: redis, result: fail, error: "it returned status 500", ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
+    expect:
+      fires:
+      - {alert_type: program_unresponsive, subject: "n1/postfix{job=postfix}", severity: critical}
+      - {alert_type: program_unresponsive, subject: "n1/worker{job=worker}", severity: critical}
+      - {alert_type: program_unresponsive, subject: "n1/redis{job=redis}", severity: critical}
 - name: a site works without its queue, so Kafka still pages
   timeline:
   - at: 0s
