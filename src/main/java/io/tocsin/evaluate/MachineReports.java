@@ -39,7 +39,7 @@ final class MachineReports {
 
     private long reportedMillis;
 
-    /** When the last such reading arrived, milliseconds since 1970; 0 if the next one begins the hour. */
+    /** When the last such reading arrived, milliseconds since 1970; 0 if the next one adds no time. */
     private long last;
 
     boolean isSteady() {
@@ -123,14 +123,16 @@ final class MachineReports {
         return all;
     }
 
-    /** Goes on with what {@link #storedWith} has returned, and returns the labels that it was given. */
-    Map<String, Map<String, String>> restore(Map<String, Map<String, String>> stored, long lastSeen) {
+    /**
+     * Goes on with what {@link #storedWith} has returned, and returns the labels that it was given. The first reading afterwards cannot
+     * complete the hour, because what watches the node may not have reported yet.
+     */
+    Map<String, Map<String, String>> restore(Map<String, Map<String, String>> stored) {
         Map<String, Map<String, String>> labels = new HashMap<>(stored);
         for (String source : stored.keySet()) {
             if (source.startsWith(STORED)) {
                 labels.remove(source);
                 reportedMillis = Long.parseLong(source.substring(STORED.length())) * 1000;
-                last = lastSeen;
             }
         }
         return labels;

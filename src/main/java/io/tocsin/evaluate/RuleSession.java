@@ -150,6 +150,13 @@ public final class RuleSession implements AutoCloseable {
         if (reading instanceof ExternalAlert alert && alert.ended()) {
             return end(series, alert);
         }
+        HeartbeatEnd end = HeartbeatEnd.of(reading);
+        if (end != null) {
+            if (end.isSupersededBy(series)) {
+                return PutResult.TAKEN;
+            }
+            facts.forget(facts.sources().alsoEndedBy(end));
+        }
         if (series == null) {
             if (!facts.series().room().begin(reading)) {
                 facts.refused(reading);

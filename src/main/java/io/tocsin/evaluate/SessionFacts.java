@@ -683,6 +683,9 @@ final class SessionFacts {
                 .filter(one -> source.check == null || one.check == source)
                 .toList();
         if (all.stream().noneMatch(sources.kept()::needs)) {
+            if (source.tellsOfLoss()) {
+                sources.retirePartners(source.node);
+            }
             all.forEach(this::remove);
             sources.remove(source);
         }

@@ -171,7 +171,7 @@ public final class SourceTable {
         }
         if (source.check == null) {
             findDeparture(source, one -> one.id() == stored.transientNodesId());
-            labels.restore(source.node, source.usage.restore(stored.labels(), lastSeen), now.toEpochMilli());
+            labels.restore(source.node, source.usage.restore(stored.labels()), now.toEpochMilli());
             takeLabels(source);
             if (source.isMachine()) {
                 machineChanged(source);
@@ -262,7 +262,37 @@ public final class SourceTable {
                 changed.add(series.check);
                 series.node.backSince = series.lastReport;
             }
+            if (HeartbeatEnd.of(check) != null) {
+                // the grace period after a start is the ttl of a forwarded beat, which is 12 hours
+                series.check.graceUntil = Math.min(series.check.graceUntil, series.expiresAt);
+                series.node.graceUntil = Math.min(series.node.graceUntil, series.expiresAt);
+            }
             beat(series.check, partners);
+        }
+    }
+
+    /** The heartbeats of other senders that an end is about. */
+    List<Series> alsoEndedBy(HeartbeatEnd end) {
+        return heartbeats.stream()
+                .flatMap(check -> unpackedOf(check.node).stream().filter(one -> one.check == check))
+                .filter(end::alsoEnds)
+                .toList();
+    }
+
+    /** Keeps the silent partners that a node has outlived from paging in its place, until they beat again. Call it before a person removes the node. */
+    public void retirePartners(String node) {
+        for (SourceState own : heartbeats) {
+            if (own.node.equals(node) && own.heartbeat != null) {
+                heartbeats.stream()
+                        .filter(other -> other.silent && !other.node.equals(node))
+                        .filter(other -> own.heartbeat.equals(other.heartbeat))
+                        .filter(other -> !own.silent || other.lastSeen <= own.lastSeen)
+                        .forEach(other -> {
+                            other.heartbeat = null;
+                            changed.add(other);
+                            session.update(other.handle, other.fact());
+                        });
+            }
         }
     }
 

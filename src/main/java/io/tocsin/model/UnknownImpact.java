@@ -13,6 +13,9 @@ public final class UnknownImpact {
     /** The name in the details of a heartbeat under which it has its {@link Source#heartbeat}. */
     public static final String PARTNERS = "partners";
 
+    /** The name in the details of a heartbeat under which it says which alert of an Alertmanager it is, if that has forwarded it. */
+    public static final String FINGERPRINT = "fingerprint";
+
     /** The name in a context which says that an alert counts as a warning for want of a known severity. */
     public static final String SEVERITY_ASSUMED = "severity_assumed";
 

@@ -241,6 +241,54 @@ class DeadSenderTest extends SharedRulesFixture {
         assertThat(fixture.alerts()).isEmpty();
     }
 
+    /** As the collector of Tocsin's own host sends it, with its health last. */
+    private List<Telemetry> ownHost(String name) {
+        return List.of(
+                usage(head(name)),
+                new ComponentHealth(head(name), "collector:host", HealthStatus.HEALTHY, Map.of(), null));
+    }
+
+    /** After about 3500 seconds, the first reading after the restart would complete the hour. */
+    @ParameterizedTest
+    @ValueSource(ints = {HOUR / 2, 3480, 3510, 2 * HOUR})
+    void ownHostThatGetsAnotherNamePagesNobody(int restartAfter) {
+        send(restartAfter, () -> ownHost("first"));
+        pass(30);
+        second += MINUTE;
+        fixture.restart(second);
+        for (String name : List.of("first", "second", "third", "fourth")) {
+            send(2 * HOUR, () -> ownHost(name));
+            second += MINUTE;
+            fixture.restart(second);
+        }
+        send(HOUR, () -> ownHost("fifth"));
+
+        assertThat(fixture.alerts()).extracting(Alert::node).contains("first", "fourth");
+        assertThat(pages()).isEmpty();
+    }
+
+    /** The readings of a member are valid for a day. With an hour, it falls silent before it is removed, as under a longer stale_after. */
+    @ParameterizedTest
+    @ValueSource(ints = {HOUR, DAY})
+    void formerAddressOfAMemberWhoseBusHasClosedPagesNobody(int validFor) {
+        fixture.close();
+        fixture = new MonitorFixture(rules, "tocsin");
+        send(2 * HOUR, () -> {
+            Head head = Head.of("tocsin", "127.0.0.1:5701", at(second), Duration.ofSeconds(validFor));
+            return List.of(
+                    new ComponentHealth(head, "member", HealthStatus.HEALTHY, Map.of("state", "ready"), null),
+                    new Metric(head.labelled(Map.of("what", "rules")), "member_differs", 0),
+                    new Metric(head, "member_clock_skew", 0));
+        });
+        fixture.restart(second);
+        pass(2 * HOUR);
+        assertThat(fixture.isOpen("node_silent")).isEqualTo(validFor == HOUR);
+        pass(3 * DAY);
+
+        assertThat(pages()).isEmpty();
+        assertThat(fixture.alerts()).isEmpty();
+    }
+
     @Test
     void memberOfExesdbThatStaysAwayAfterACleanStopPagesNobody() {
         List<String> members = new ArrayList<>(List.of("a", "b", "c"));
@@ -392,6 +440,42 @@ class DeadSenderTest extends SharedRulesFixture {
 
         send(MINUTE, () -> List.of(beat("renamed:9090", "pair"), beat("c:9090", "other")));
         assertThat(fixture.alerts()).noneMatch(alert -> alert.severity() == Severity.CRITICAL);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, true", "120, true", "1, false", "120, false"})
+    void retiringTheLastOfADeadPairPagesNoMore(int minutesApart, boolean forgets) {
+        send(MINUTE, () -> List.of(beat("b:9090", "pair"), beat("a:9090", "pair")));
+        send(minutesApart * MINUTE, () -> List.of(beat("a:9090", "pair")));
+        pass(20 * MINUTE);
+        assertThat(paged()).containsExactly("a:9090");
+
+        if (forgets) {
+            fixture.monitor().execute(new Command.Forget(null, "a:9090", "ann", null), at(second));
+        } else {
+            fixture.resolve(second, pages().get(0).alert().id());
+        }
+        pass(HOUR);
+        fixture.restart(second);
+        pass(2 * DAY);
+        assertThat(paged()).containsExactly("a:9090");
+        assertThat(fixture.alerts()).isEmpty();
+
+        fixture.put(second, beat("b:9090", "pair"));
+        pass(20 * MINUTE);
+        assertThat(paged()).containsExactly("a:9090", "b:9090");
+    }
+
+    @Test
+    void retiringAnEarlierPartnerOrAStrangerKeepsThePage() {
+        fixture.put(0, beat("a:9090", "pair"));
+        send(MINUTE, () -> List.of(beat("b:9090", "pair"), beat("c:9090", "other")));
+        pass(6 * MINUTE);
+        fixture.monitor().execute(new Command.Forget(null, "a:9090", "ann", null), at(second));
+        fixture.monitor().execute(new Command.Forget(null, "c:9090", "ann", null), at(second));
+        pass(5 * MINUTE);
+
+        assertThat(paged()).containsExactly("b:9090");
     }
 
     @Test

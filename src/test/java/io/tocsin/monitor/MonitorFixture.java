@@ -47,7 +47,7 @@ public final class MonitorFixture implements AutoCloseable {
             "package rules; import io.tocsin.model.*; import java.util.List; import static io.tocsin.model.Rules.*;\n";
 
     final List<Step.Changed> changes = new ArrayList<>();
-    final List<Notification> notifications = new ArrayList<>();
+    public final List<Notification> notifications = new ArrayList<>();
     final List<Telemetry> derived = new ArrayList<>();
     final List<Step.RecoveryRun> recoveries = new ArrayList<>();
     private final Storage storage;

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -206,6 +207,11 @@ final class AlertPayload {
                 .put(
                         UnknownImpact.PARTNERS,
                         Repetitions.identity("", alert.key()).toString());
+        if (webhook) {
+            String labels = name + alert.node() + new TreeMap<>(alert.labels());
+            details.put(
+                    UnknownImpact.FINGERPRINT, Repetitions.identity("", labels).toString());
+        }
         Duration ttl = webhook && alert.ended() ? END_VALID_FOR : alert.head().ttl();
         JsonObject check = new JsonObject()
                 .put("type", HealthCheck.TYPE)

@@ -102,6 +102,7 @@ public final class SeriesRemoval {
                     settings.cluster(), node, session.view().nodes());
         }
         String reason = "node " + node + " is gone, reported by " + by + (because == null ? "" : ": " + because);
+        session.view().sources().retirePartners(node);
         return CommandResult.forgotten(settings.cluster(), node, forget(node, Cause.COMMAND, reason, by));
     }
 
