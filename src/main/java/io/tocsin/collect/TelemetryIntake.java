@@ -25,9 +25,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
@@ -81,6 +83,7 @@ public final class TelemetryIntake {
     private final AtomicInteger messages = new AtomicInteger();
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile Runnable stopTimer;
+    private volatile Consumer<Instant> sweep;
 
     /**
      * For one source.
@@ -109,9 +112,22 @@ public final class TelemetryIntake {
         if (started.compareAndSet(false, true)) {
             reporter.repeat();
             warnings.start(vertx);
-            stopTimer = collector.clock().every(HEALTH_EVERY, reporter::repeat);
+            stopTimer = collector.clock().every(HEALTH_EVERY, this::tick);
         }
         return this;
+    }
+
+    /** Has a task told the time every 20 s, on a worker thread, also while nothing arrives. */
+    public void sweeping(Consumer<Instant> task) {
+        sweep = task;
+    }
+
+    private void tick() {
+        reporter.repeat();
+        if (sweep != null) {
+            Instant now = collector.now();
+            vertx.executeBlocking(Executors.callable(() -> sweep.accept(now)), false);
+        }
     }
 
     /** Stops reporting the intake's health. */

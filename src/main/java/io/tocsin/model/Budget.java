@@ -66,6 +66,11 @@ public final class Budget {
         released = true;
     }
 
+    /** The bytes that are free while nothing is held. */
+    public long size() {
+        return whole == null ? max : whole.size();
+    }
+
     /** The bytes that are left, with the reserve if they are for something urgent. Negative if more are held than allowed. */
     public synchronized long free(boolean urgent) {
         if (whole != null) {
@@ -85,13 +90,6 @@ public final class Budget {
         if (whole != null && !released) {
             whole.add(bytes);
         }
-    }
-
-    /** Adds some bytes if they are free. */
-    public synchronized boolean take(long bytes) {
-        boolean fit = bytes <= free(false);
-        add(fit ? bytes : 0);
-        return fit;
     }
 
     /** Notes that input was refused. Of those with the same key, such as the name of an alert, the first is told. */

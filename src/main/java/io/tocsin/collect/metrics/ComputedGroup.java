@@ -247,6 +247,11 @@ final class ComputedGroup extends SeriesGroup {
     }
 
     @Override
+    String name() {
+        return formula.name();
+    }
+
+    @Override
     public Origin origin() {
         return identity;
     }

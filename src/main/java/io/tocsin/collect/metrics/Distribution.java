@@ -106,6 +106,11 @@ final class Distribution extends SeriesGroup {
     }
 
     @Override
+    String name() {
+        return readings.name();
+    }
+
+    @Override
     public Origin origin() {
         return readings.origin();
     }

@@ -188,6 +188,10 @@ final class DistributionReadings {
         return origin;
     }
 
+    String name() {
+        return name;
+    }
+
     /** The keys of the readings that it has made or may make. */
     List<String> keys() {
         List<String> all = new ArrayList<>();

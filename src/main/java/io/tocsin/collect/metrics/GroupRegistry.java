@@ -3,14 +3,18 @@ package io.tocsin.collect.metrics;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.model.Budget;
+import io.tocsin.model.Footprint;
+import io.tocsin.model.Shares;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
-/** The groups of all series of this process, with a bound for the number of series in them. Thread-safe. */
+/**
+ * The groups of all series of this process, with a bound for the number of series in them. They have {@link Shares} of their own, as
+ * they also take series that their protocol has no room to remember. Thread-safe.
+ */
 final class GroupRegistry {
     /** Groups without a sample for so long are forgotten; a later sample begins them anew. */
     private static final long FORGOTTEN_AFTER = Duration.ofHours(1).toMillis();
@@ -20,20 +24,29 @@ final class GroupRegistry {
 
     private static final int MEMBER_BYTES = 100;
 
+    /** What a group takes beside its labels and members. */
+    private static final int GROUP_BYTES = 500;
+
+    /** Computed readings may tell of a full disk, so they get one of so many parts of the reserve. */
+    private static final int RESERVE_PARTS = 4;
+
     private final Map<Object, SeriesGroup> groups = new ConcurrentHashMap<>();
-    private final AtomicInteger series = new AtomicInteger();
     private final AtomicLong nextSweep = new AtomicLong();
     private final int max;
     private final Budget budget;
     private final Counter refused;
 
-    /** Whether a series was refused since there was last room for others. */
-    private volatile boolean full;
+    private final Shares shares;
+    private int series;
+
+    /** The last group that was refused a series; null if there was room again since. */
+    private SeriesGroup full;
 
     /** At most so many series, and no more than the budget has room for. */
     GroupRegistry(int max, Budget budget, MeterRegistry registry) {
         this.max = max;
         this.budget = budget;
+        this.shares = new Shares(budget, true);
         this.refused = registry.counter("tocsin_collect_dropped_total", "source", "metrics", "reason", "max_series");
     }
 
@@ -47,21 +60,36 @@ final class GroupRegistry {
     }
 
     /** Takes the place of one more series in a group; false if there is none left. */
-    boolean acquire(SeriesGroup group) {
-        if (series.incrementAndGet() > max || !budget.take(MEMBER_BYTES)) {
-            series.decrementAndGet();
-            full = true;
+    synchronized boolean acquire(SeriesGroup group, boolean first) {
+        if (!hasRoom(group, first, 1)) {
+            full = group;
             refused.increment();
             return false;
         }
+        series++;
+        shares.add(group.name(), group.origin().node(), bytes(group, first));
         groups.putIfAbsent(group.key, group);
         return true;
     }
 
+    /** @param part of the limits */
+    private boolean hasRoom(SeriesGroup group, boolean first, double part) {
+        long free = budget.free(false);
+        long reserve = group instanceof ComputedGroup ? (budget.free(true) - free) / RESERVE_PARTS : 0;
+        return series < max * part
+                && shares.admit(
+                        group.name(), group.origin().node(), bytes(group, first), (long) (part * (free + reserve)));
+    }
+
+    private static long bytes(SeriesGroup group, boolean only) {
+        return MEMBER_BYTES
+                + (only ? GROUP_BYTES + Footprint.text(group.origin().labels()) : 0);
+    }
+
     /** Gives the place of a series back. */
-    void release(SeriesGroup group, boolean last) {
-        series.decrementAndGet();
-        budget.add(-MEMBER_BYTES);
+    synchronized void release(SeriesGroup group, boolean last) {
+        series--;
+        shares.add(group.name(), group.origin().node(), -bytes(group, last));
         forget(group, last);
     }
 
@@ -88,10 +116,14 @@ final class GroupRegistry {
             return false;
         }
         groups.values().forEach(group -> group.forget(now - FORGOTTEN_AFTER));
-        if (!full || series.get() >= max * ROOM_BELOW || budget.free(false) < MEMBER_BYTES) {
+        return hasRoomAgain();
+    }
+
+    private synchronized boolean hasRoomAgain() {
+        if (full == null || !hasRoom(full, true, ROOM_BELOW)) {
             return false;
         }
-        full = false;
+        full = null;
         return true;
     }
 }

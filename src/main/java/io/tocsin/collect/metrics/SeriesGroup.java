@@ -53,6 +53,9 @@ abstract class SeriesGroup implements ReadingSource {
      */
     abstract boolean evaluate(GroupMember[] members, int size, long at, long before, SampleBatch batch);
 
+    /** The name of its reading or metric. */
+    abstract String name();
+
     /** Whether the readings of a round can be made before all series have reported; they are made again then. */
     boolean isReady(GroupMember[] members, int size) {
         return false;
@@ -101,7 +104,7 @@ abstract class SeriesGroup implements ReadingSource {
     }
 
     private boolean join(GroupMember member) {
-        if (!registry.acquire(this)) {
+        if (!registry.acquire(this, size == 0)) {
             registry.forget(this, size == 0);
             return false;
         }

@@ -61,6 +61,11 @@ public final class TargetSeries {
         }
     }
 
+    /** Notes that a scrape has series which its protocol has no room to remember. They must not count as unseen. */
+    public synchronized void lostTrack() {
+        unseen.giveUp();
+    }
+
     /** Notes that a series is missing. It ends unless it returns within enough healthy scrapes after the given one. */
     public synchronized void left(MetricSeries series, long after, Instant now) {
         unseen.remove(series);

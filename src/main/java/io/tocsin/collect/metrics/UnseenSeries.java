@@ -50,6 +50,14 @@ final class UnseenSeries {
         }
     }
 
+    /** Ends nothing, as the list of the page's series cannot be complete. */
+    void giveUp() {
+        if (doubts == null) {
+            unread = null;
+            doubts = Set.of();
+        }
+    }
+
     /** The message after enough healthy scrapes; null if there is nothing new to say. */
     SeriesEnd due(Head target, ScrapeHealth health) {
         if (doubts == null) {

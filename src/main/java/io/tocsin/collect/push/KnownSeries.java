@@ -1,6 +1,5 @@
 package io.tocsin.collect.push;
 
-import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.collect.metrics.MetricSeries;
 import io.tocsin.collect.metrics.TargetSeries;
 import java.time.Instant;
@@ -8,9 +7,6 @@ import java.util.function.Function;
 
 /** A series that was pushed before: where its samples go, or why they are refused; and its interval. */
 final class KnownSeries {
-    /** Stands for each series that the cache has no room for. */
-    static final KnownSeries NO_ROOM = refused(TelemetryIntake.TOO_MANY_SERIES);
-
     private final MetricSeries series;
     private final ScrapedTargets.Up up;
     private final PushingTarget target;
@@ -27,7 +23,7 @@ final class KnownSeries {
     /** Null unless it only stands for a series whose node or cluster depends on the labels of its target. */
     private Waiting waiting;
 
-    /** Null unless the cache has admitted it. */
+    /** Null until the cache was asked for room. */
     private SeriesCache.Claim claim;
 
     /** A series that waits for the series {@code up} of its target, which a sender puts after the other samples of a scrape. */
@@ -107,9 +103,14 @@ final class KnownSeries {
         return claim;
     }
 
-    /** The bytes of its encoded labels; 0 if it is not remembered. */
-    int keyBytes() {
-        return claim == null ? 0 : claim.keyBytes();
+    /** False if it lasts for one request only, so that nothing else may keep it. */
+    boolean isRemembered() {
+        return claim == null || claim.isGranted();
+    }
+
+    /** What a sample takes in its request: the key of its reading, and the series itself if that is not remembered. */
+    long sampleBytes() {
+        return claim == null ? 0 : claim.keyBytes() + (claim.isGranted() ? 0 : claim.bytes());
     }
 
     /** Whether there is room for it to keep so many bytes of its samples. */
@@ -158,7 +159,9 @@ final class KnownSeries {
             return;
         }
         TargetSeries all = target.series();
-        if (all != null) {
+        if (all != null && !isRemembered()) {
+            all.lostTrack();
+        } else if (all != null) {
             if (staleAt != 0) {
                 all.returned(series);
             }
@@ -178,7 +181,7 @@ final class KnownSeries {
 
     /** Tells its target that it is missing, unless it has returned since its stale marker. */
     void reportIfStale(Instant now) {
-        TargetSeries all = staleAt == 0 ? null : target.series();
+        TargetSeries all = staleAt == 0 || !isRemembered() ? null : target.series();
         if (all != null) {
             all.left(series, staleAt, now);
         }

@@ -50,7 +50,7 @@ public final class OtlpProtocol {
             SeriesFinder finder,
             MappingSettings mapping,
             CollectorContext collector) {
-        PushIntake intake = new PushIntake(vertx, "otlp", settings, finder.mapper(), collector);
+        PushIntake intake = new PushIntake(vertx, "otlp", settings, finder, collector);
         ResourceLabels labels = new ResourceLabels(mapping, settings.resourceLabels());
         Protocol.Decoder decoder = ctx -> {
             boolean json = type(ctx).equals(JSON);

@@ -44,10 +44,11 @@ final class PushIntake {
      *
      * @param source its name in metrics and in the health of collectors
      */
-    PushIntake(Vertx vertx, String source, PushSettings settings, MetricsMapper mapper, CollectorContext collector) {
+    PushIntake(Vertx vertx, String source, PushSettings settings, SeriesFinder finder, CollectorContext collector) {
         this.settings = settings;
-        this.mapper = mapper;
+        this.mapper = finder.mapper();
         this.intake = new TelemetryIntake(vertx, source, collector, TelemetryIntake.MOST_MESSAGES);
+        intake.sweeping(finder::sweep);
         // a body that could never be held would be sent again and again
         int maxBody = (int) Math.min(settings.maxBody(), BodyLimit.MOST_HELD / 2);
         String setting =

@@ -123,8 +123,7 @@ final class PushedSamples {
     }
 
     private KnownSeries settled(KnownSeries found, long timestamp) {
-        // each reading has a key of its own
-        budget.spend(SAMPLE_BYTES + found.keyBytes());
+        budget.spend(SAMPLE_BYTES + found.sampleBytes());
         return found.settled(receivedAt.toEpochMilli(), timeMs(timestamp));
     }
 

@@ -29,7 +29,7 @@ public final class RemoteWriteProtocol {
 
     /** Its row. */
     public static Protocol of(Vertx vertx, PushSettings settings, SeriesFinder finder, CollectorContext collector) {
-        PushIntake intake = new PushIntake(vertx, "remote_write", settings, finder.mapper(), collector);
+        PushIntake intake = new PushIntake(vertx, "remote_write", settings, finder, collector);
         return intake.protocol("samples", LINE, ctx -> accept(ctx, intake, finder), "/api/v1/write");
     }
 

@@ -3,20 +3,21 @@ package io.tocsin.collect.push;
 import io.tocsin.model.Budget;
 import io.tocsin.model.Shares;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
  * The series that were pushed before, for all connections. Those without a sample for an hour are forgotten, and found anew if
- * they report again. A new series is refused if its name or node has its share of the budget. Thread-safe.
+ * they report again. A series whose name or node has its share of the budget is not remembered, and so is found anew for each
+ * request: only the session knows whether it is a new one. Thread-safe.
  */
 final class SeriesCache {
-    static final long FORGOTTEN_AFTER = Duration.ofHours(1).toNanos();
+    static final Duration FORGOTTEN_AFTER = Duration.ofHours(1);
 
     /** The same while series wait for room. */
-    static final long FORGOTTEN_EARLY = Duration.ofMinutes(10).toNanos();
+    static final Duration FORGOTTEN_EARLY = Duration.ofMinutes(10);
 
     /** What a series takes here and in the conversion, beside its key. */
     private static final int SERIES_BYTES = 350;
@@ -28,23 +29,26 @@ final class SeriesCache {
     private static final int INVALID_PARTS = 16;
 
     private final Shares shares;
-    private final LongSupplier nanoClock;
     private volatile Map<SeriesKey, KnownSeries> recent = new ConcurrentHashMap<>();
     /** Those that have not reported since {@link #recent} was begun. */
     private volatile Map<SeriesKey, KnownSeries> earlier = new ConcurrentHashMap<>();
 
-    private long begun;
+    /** Null until the first {@link #sweep}. */
+    private Instant begun;
+
     private boolean full;
 
     /** What one series holds of the budget. */
     final class Claim {
         private final String name;
         private final String node;
+        private final boolean granted;
         private int keyBytes;
         private int sampleBytes;
         private boolean held;
 
-        private Claim(String name, String node) {
+        private Claim(String name, String node, boolean granted) {
+            this.granted = granted;
             this.name = name;
             this.node = node;
         }
@@ -53,7 +57,12 @@ final class SeriesCache {
             return keyBytes;
         }
 
-        private long bytes() {
+        /** Whether there was room to remember the series. */
+        boolean isGranted() {
+            return granted;
+        }
+
+        long bytes() {
             return SERIES_BYTES + keyBytes + 4L * Math.max(0, keyBytes - ORDINARY_KEY) + sampleBytes;
         }
 
@@ -80,10 +89,8 @@ final class SeriesCache {
         }
     }
 
-    SeriesCache(Budget budget, LongSupplier nanoClock) {
+    SeriesCache(Budget budget) {
         this.shares = new Shares(budget, false);
-        this.nanoClock = nanoClock;
-        this.begun = nanoClock.getAsLong();
     }
 
     /**
@@ -100,9 +107,11 @@ final class SeriesCache {
         return remember(key, known == null ? create.get() : known);
     }
 
-    /** The claim of a new series, before anything else is kept of it; null if there is no room for it. Its node may be null. */
-    synchronized Claim admit(String name, String node) {
-        return admits(name, node, SERIES_BYTES) ? new Claim(name.intern(), node == null ? null : node.intern()) : null;
+    /** The claim of a new series, before anything else is kept of it. Its node may be null. */
+    synchronized Claim claim(String name, String node) {
+        return admits(name, node, SERIES_BYTES)
+                ? new Claim(name.intern(), node == null ? null : node.intern(), true)
+                : new Claim(name, node, false);
     }
 
     private boolean admits(String name, String node, int bytes) {
@@ -114,28 +123,36 @@ final class SeriesCache {
                 .refused(
                         name,
                         () -> new Budget.Refusal(
-                                "new series of " + name + (node == null ? "" : " from " + node), null, false));
+                                "rates of new series of " + name + (node == null ? "" : " from " + node), null, false));
         return false;
     }
 
     private synchronized KnownSeries remember(SeriesKey key, KnownSeries series) {
-        if (nanoClock.getAsLong() - begun >= (full ? FORGOTTEN_EARLY : FORGOTTEN_AFTER)) {
-            startAnew();
-        }
         KnownSeries kept = recent.containsKey(key) ? recent.get(key) : earlier.remove(key);
         if (kept == null) {
-            if (series == KnownSeries.NO_ROOM
-                    || series.claim() == null
-                            && !shares.admit(
-                                    "", "", key.length(), shares.budget().free(false) / INVALID_PARTS)) {
-                return series;
+            if (series.claim() == null) {
+                long free = shares.budget().free(false) / INVALID_PARTS;
+                series.with(new Claim("", "", shares.admit("", "", key.length(), free)));
             }
-            kept = series.claim() == null ? series.with(new Claim("", "")) : series;
+            kept = series;
             kept.claim().keyBytes = key.length();
+            if (!kept.isRemembered()) {
+                return kept;
+            }
             kept.claim().hold(true);
         }
         recent.putIfAbsent(key.copy(), kept);
         return kept;
+    }
+
+    /** Forgets, every now and then, the series that have no samples any more. */
+    synchronized void sweep(Instant now) {
+        if (begun == null) {
+            begun = now;
+        } else if (Duration.between(begun, now).abs().compareTo(full ? FORGOTTEN_EARLY : FORGOTTEN_AFTER) >= 0) {
+            startAnew();
+            begun = now;
+        }
     }
 
     private void startAnew() {
@@ -143,13 +160,13 @@ final class SeriesCache {
         full = false;
         earlier = recent;
         recent = new ConcurrentHashMap<>();
-        begun = nanoClock.getAsLong();
     }
 
     /** Forgets all series. */
     synchronized void clear() {
         startAnew();
         startAnew();
+        begun = null;
     }
 
     /** The number of series that are known. */

@@ -11,6 +11,7 @@ import io.tocsin.collect.metrics.ReportedNode;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Text;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -54,7 +55,7 @@ public final class SeriesFinder {
         this.mapper = mapper;
         this.mapping = mapping;
         this.targets = new ScrapedTargets(mapper);
-        this.cache = new SeriesCache(mapper.budget(), System::nanoTime);
+        this.cache = new SeriesCache(mapper.budget());
         mapper.onChange(senders::clear);
         mapper.onChange(instances::clear);
         mapper.onChange(cache::clear);
@@ -81,6 +82,11 @@ public final class SeriesFinder {
      */
     KnownSeries find(SeriesKey key, Function<byte[], KnownSeries> create) {
         return cache.find(key, () -> create.apply(key.toBytes()));
+    }
+
+    /** Gives back the bytes of the series that have ended. To be called about once a minute. */
+    void sweep(Instant now) {
+        cache.sweep(now);
     }
 
     /** The number of series that are remembered. */
@@ -143,26 +149,30 @@ public final class SeriesFinder {
                 SeriesChecks.name(where, "labels", named);
             }
         }
-        SeriesCache.Claim claim = cache.admit(valid, mapping.nodeOf(safe));
-        return claim == null ? KnownSeries.NO_ROOM : admitted(valid, type, safe).with(claim);
+        SeriesCache.Claim claim = cache.claim(valid, mapping.nodeOf(safe));
+        return valid(valid, type, safe, claim).with(claim);
     }
 
-    private KnownSeries admitted(String valid, MetricType type, Map<String, String> safe) {
-        if (!safe.containsKey("job") || !safe.containsKey("instance")) {
-            return known(valid, type, safe, null);
+    /** Of a series that is not remembered, nothing is added to the targets either, and it cannot wait for its own. */
+    private KnownSeries valid(String name, MetricType type, Map<String, String> labels, SeriesCache.Claim claim) {
+        if (!labels.containsKey("job") || !labels.containsKey("instance")) {
+            return known(name, type, labels, null, claim);
         }
-        PushedInstance instance =
-                processes.computeIfAbsent(List.of(safe.get("job"), safe.get("instance")), any -> new PushedInstance());
-        List<String> own = mapper.ownLabels().of(valid, safe, false);
+        List<String> process = List.of(labels.get("job"), labels.get("instance"));
+        PushedInstance instance = claim.isGranted()
+                ? processes.computeIfAbsent(process, any -> new PushedInstance())
+                : processes.getOrDefault(process, new PushedInstance());
+        List<String> own = mapper.ownLabels().of(name, labels, false);
         if (own.isEmpty()) {
-            return known(valid, type, safe, instance);
+            return known(name, type, labels, instance, claim);
         }
-        return KnownSeries.waiting(overdue -> {
-            Map<String, String> target = instance.targetOf(safe, own);
+        Function<Boolean, KnownSeries> find = overdue -> {
+            Map<String, String> target = instance.targetOf(labels, own);
             return target == null && !overdue
                     ? null
-                    : known(valid, type, onTarget(safe, own, target == null ? Map.of() : target), instance);
-        });
+                    : known(name, type, onTarget(labels, own, target == null ? Map.of() : target), instance, claim);
+        };
+        return claim.isGranted() ? KnownSeries.waiting(find) : find.apply(true);
     }
 
     /**
@@ -180,17 +190,26 @@ public final class SeriesFinder {
     }
 
     /** @param instance null if the series lacks a job or an instance */
-    private KnownSeries known(String name, MetricType type, Map<String, String> labels, PushedInstance instance) {
-        PushingTarget target = senders.computeIfAbsent(
-                Arrays.asList(
-                        mapping.clusterOf(labels),
-                        mapping.nodeOf(labels),
-                        labels.get("job"),
-                        labels.get("instance"),
-                        labels.get(MetricsMapper.SERVICE_INSTANCE)),
-                any -> target(labels));
+    private KnownSeries known(
+            String name,
+            MetricType type,
+            Map<String, String> labels,
+            PushedInstance instance,
+            SeriesCache.Claim claim) {
+        List<String> sender = Arrays.asList(
+                mapping.clusterOf(labels),
+                mapping.nodeOf(labels),
+                labels.get("job"),
+                labels.get("instance"),
+                labels.get(MetricsMapper.SERVICE_INSTANCE));
+        PushingTarget target =
+                claim.isGranted() ? senders.computeIfAbsent(sender, any -> target(labels)) : senders.get(sender);
+        if (target == null) {
+            PushingTarget unknown = new PushingTarget(mapper, null, null, new AtomicReference<>());
+            return KnownSeries.of(mapper.series(name, type, labels), null, unknown);
+        }
         ScrapedTargets.Up up = targets.up(name, labels, mapping, instance);
-        if (instance != null) {
+        if (instance != null && claim.isGranted()) {
             instance.add(ReportedNode.of(labels, mapping), up == null ? null : labels);
         }
         return KnownSeries.of(mapper.series(name, type, labels), up, target);

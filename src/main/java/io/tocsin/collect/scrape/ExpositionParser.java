@@ -83,6 +83,9 @@ final class ExpositionParser<S> {
             scrape.reject("invalid", "the end of the text", "# EOF; the rest may be missing");
         }
         scrape.cursor.finish(!cutOff);
+        if (scrape.cursor.isFull()) {
+            scrape.result.filled();
+        }
         return scrape.result;
     }
 

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
  * The lines of a target's last page, in their order, with the series of each. Targets list their series in the same order each
  * time, so a known line is found by one comparison of bytes and allocates nothing. Between scrapes a line costs its target two
  * references, as the text is {@linkplain SharedLines shared} and an index exists only while a page that differs is read.
+ * New lines beyond the page's share of the budget are parsed at each scrape, and not remembered.
  */
 final class KnownLines<S> {
     /** What the references to a line take, what its text takes beside its bytes, and what its series takes. */
@@ -25,6 +26,15 @@ final class KnownLines<S> {
 
     /** A page that is too large to fit whole gets one of so many parts of what is free. */
     private static final int OVERSIZED_PARTS = 16;
+
+    /** One that fits may hold so many times what is still free, as any sender may. */
+    private static final int SHARE = 3;
+
+    /** Lines that are not remembered may take so many times the bytes of their page, by which {@link PageQueue} goes. */
+    private static final int GROWTH = 8;
+
+    /** Any smaller page counts as one of so many bytes for that. */
+    private static final int SMALL_PAGE = 64 << 10;
 
     private final Naming<S> naming;
     private final Budget budget;
@@ -80,6 +90,9 @@ final class KnownLines<S> {
         /** Whether a new line has found no room, so that the rest of the page gets none either. */
         private boolean full;
 
+        /** The bytes that are left for the lines that are not remembered, which they take until the page is evaluated. */
+        private long passing;
+
         private boolean refused;
 
         /** The position of each line; null as long as the page is like the last one. */
@@ -110,7 +123,12 @@ final class KnownLines<S> {
             return repeated;
         }
 
-        /** Whether the current line is new and left out, as the page has its share of the budget. */
+        /** Whether some lines of the page are not remembered. */
+        boolean isFull() {
+            return full;
+        }
+
+        /** Whether the current line is new and left out, as there is no room even to read it. */
         boolean isRefused() {
             return refused;
         }
@@ -140,12 +158,19 @@ final class KnownLines<S> {
                 return moveTo(known);
             }
             repeated = false;
-            full = full || !hasRoom(text, (double) textEnd / length);
-            refused = full;
-            current = full || text.isComment()
+            if (!full && !hasRoom(text, (double) textEnd / length)) {
+                full = true;
+                passing = roomToPass(page, length);
+            }
+            refused = full && passing <= 0;
+            current = refused || text.isComment()
                     ? null
                     : seriesOf(SeriesText.read(page, at, textEnd == at ? end : textEnd));
             if (full) {
+                if (!refused) {
+                    declare(text);
+                    passing -= current == null ? 0 : passingBytes(1, text.length());
+                }
                 return text;
             }
             LineText kept = shared.intern(text);
@@ -160,7 +185,15 @@ final class KnownLines<S> {
             long free = budget.free(false);
             long bytes = heldBytes + SERIES_BYTES + text.length();
             double ofWholePage = (double) bytes / (held + 1) * lines / read;
-            return bytes <= free / OVERSIZED_PARTS || Math.max(bytes, ofWholePage) <= free;
+            return bytes <= free / OVERSIZED_PARTS || bytes <= SHARE * free && ofWholePage <= free + heldBytes;
+        }
+
+        /** Nothing for a page that not even the whole budget could hold, as it would only fill the session with its first lines. */
+        private long roomToPass(byte[] page, int length) {
+            long all = IntStream.range(0, length).filter(at -> page[at] == '\n').count();
+            return passingBytes(all, length) > budget.size()
+                    ? 0
+                    : Math.min(budget.free(true), (long) GROWTH * Math.max(length, SMALL_PAGE));
         }
 
         private void buildIndex() {
@@ -182,11 +215,15 @@ final class KnownLines<S> {
             return type == null ? null : naming.series(sample.name(), type, sample.labels());
         }
 
-        private LineText append(LineText text) {
+        private void declare(LineText text) {
             LineText.Declaration declared = text.declaration();
             if (declared != null && types.declare(declared.metric(), declared.type())) {
                 endSamplesOf(declared.metric());
             }
+        }
+
+        private LineText append(LineText text) {
+            declare(text);
             index.put(text, texts.size());
             texts.add(text);
             series.add(current);
@@ -236,6 +273,11 @@ final class KnownLines<S> {
                 ended.accept(series.get(position));
             }
         }
+    }
+
+    /** What so many lines with so much text take as labels and readings. */
+    private static long passingBytes(long lines, long textBytes) {
+        return lines * (SERIES_BYTES + 2 * TEXT_BYTES) + 2 * textBytes;
     }
 
     private void hold(int lines, long bytes) {

@@ -74,9 +74,11 @@ final class PageReader {
         SampleBatch batch = mapper.batch(now, job.ttl()).scraped();
         ParsedScrape parsed =
                 parser.parse(text.bytes(), text.length(), openMetrics, now.toEpochMilli(), pages.into(batch, now));
-        boolean full = parsed.rejected().containsKey(ParsedScrape.NO_ROOM);
+        boolean full = parsed.isFull();
         if (full) {
-            String what = "new series of the target " + target.name() + " of job " + job.job();
+            pages.lostTrack();
+            String what = (parsed.rejected().containsKey(ParsedScrape.NO_ROOM) ? "" : "rates of ")
+                    + "new series of the target " + target.name() + " of job " + job.job();
             mapper.budget().refused(what, () -> new Budget.Refusal(what, null, false));
         }
         knowsAllSeries =

@@ -34,6 +34,11 @@ final class PageSeries {
         return series.isMissing(one);
     }
 
+    /** Notes that some series of a page are not remembered. */
+    void lostTrack() {
+        series.lostTrack();
+    }
+
     /** Takes the samples of a page, and passes them on to its batch. */
     ExpositionParser.Output<MetricSeries> into(SampleBatch batch, Instant now) {
         return new ExpositionParser.Output<>() {

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /** What the parser took of a scrape, and what it could not take. */
 final class ParsedScrape {
-    /** The reason for lines that are beyond the share of their page. */
+    /** The reason for lines that there is no room to read. */
     static final String NO_ROOM = "full";
 
     private static final int SHOWN = 3;
@@ -16,6 +16,7 @@ final class ParsedScrape {
     private final List<String> problems = new ArrayList<>();
     private int samples;
     private String limit;
+    private boolean full;
 
     void taken() {
         samples++;
@@ -36,6 +37,15 @@ final class ParsedScrape {
 
     void limitReached(String exceeded) {
         limit = exceeded;
+    }
+
+    void filled() {
+        full = true;
+    }
+
+    /** Whether the page has its share of the heap, so that some lines are not remembered. */
+    boolean isFull() {
+        return full;
     }
 
     /** The number of samples that were taken. */

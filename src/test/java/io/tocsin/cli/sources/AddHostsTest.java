@@ -151,9 +151,7 @@ class AddHostsTest {
         String before = "receivers: {slack: {url: \"https://hooks.example.org/s3cret\"}}\n";
         site.config(before);
         Result result = run("add web-1 " + shop + " --dry-run");
-        assertThat(out(result))
-                .contains("- \"web-1:NODE\"", "lands_on: shop")
-                .doesNotContain("s3cret");
+        assertThat(out(result)).contains("- \"web-1:NODE\"", "lands_on: shop").doesNotContain("s3cret");
         assertThat(site.config()).isEqualTo(before);
         assertThat(site.member.requests).isEmpty();
     }

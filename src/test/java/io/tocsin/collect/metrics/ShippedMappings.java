@@ -16,21 +16,25 @@ public final class ShippedMappings {
 
     /** With the default mappings. */
     public static MetricsMapper mapper() throws Exception {
-        return of(Path.of("config/tocsin.yaml"));
+        return within(Budget.unlimited());
+    }
+
+    /** The same within a budget. */
+    public static MetricsMapper within(Budget budget) throws Exception {
+        return of(Path.of("config/tocsin.yaml"), budget);
     }
 
     /** With one mapping in their place, which it writes into a folder. */
     static MetricsMapper replacedBy(String yaml, Path folder) throws Exception {
         Files.writeString(Files.createDirectories(folder.resolve("exporters")).resolve("shop.yaml"), yaml);
-        return of(Files.writeString(folder.resolve("tocsin.yaml"), "{}"));
+        return of(Files.writeString(folder.resolve("tocsin.yaml"), "{}"), Budget.unlimited());
     }
 
-    private static MetricsMapper of(Path config) throws Exception {
+    private static MetricsMapper of(Path config, Budget budget) throws Exception {
         ExporterSettings exporters = ConfigLoader.load(config, Map.of(), Map.of(), Overrides.NONE)
                 .settings()
                 .sources()
                 .exporters();
-        return new MetricsMapper(
-                MappingSettings.DEFAULT, exporters, Set.of(), 1000, Budget.unlimited(), new SimpleMeterRegistry());
+        return new MetricsMapper(MappingSettings.DEFAULT, exporters, Set.of(), 1000, budget, new SimpleMeterRegistry());
     }
 }

@@ -9,13 +9,17 @@ import io.tocsin.bench.load.WriteRequests.Sample;
 import io.tocsin.bus.Decoded;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.RequestBudget;
-import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.collect.metrics.MetricsMapper;
+import io.tocsin.collect.metrics.ShippedMappings;
 import io.tocsin.model.Budget;
+import io.tocsin.model.CheckResult;
+import io.tocsin.model.HealthCheck;
+import io.tocsin.model.ResourceUsage;
 import io.tocsin.serve.HttpFault;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,10 +30,10 @@ import org.junit.jupiter.api.Test;
 class DecodingBudgetTest {
     private static final int ROOM = 2 << 20;
 
-    private final Budget kept = new Budget(ROOM, 0, () -> false);
-    private final MetricsMapper mapper = new MetricsMapper(
+    private final Budget kept = new Budget(ROOM, ROOM / 16, () -> false);
+    private MetricsMapper mapper = new MetricsMapper(
             MappingSettings.DEFAULT, ExporterSettings.NONE, Set.of(), 1_000_000, kept, new SimpleMeterRegistry());
-    private final SeriesFinder finder = new SeriesFinder(mapper, MappingSettings.DEFAULT);
+    private SeriesFinder finder = new SeriesFinder(mapper, MappingSettings.DEFAULT);
 
     private PushedSamples request() {
         return new PushedSamples(
@@ -105,13 +109,55 @@ class DecodingBudgetTest {
     }
 
     @Test
+    void targetThatIsDownAndFullDiskReachTheSessionWhenTheBudgetIsUsedUp() throws Exception {
+        mapper = ShippedMappings.within(kept);
+        finder = new SeriesFinder(mapper, MappingSettings.DEFAULT);
+        kept.add(ROOM);
+        Map<String, String> disk = Map.of("mountpoint", "/", "device", "/dev/sda1", "fstype", "ext4");
+
+        Decoded decoded = write(WriteRequests.version1(List.of(
+                sample("node_filesystem_size_bytes", disk, 1e11),
+                sample("node_filesystem_free_bytes", disk, 1e9),
+                sample("node_filesystem_avail_bytes", disk, 1e9),
+                sample("up", Map.of(), 0))));
+
+        assertThat(decoded.rejected()).isEmpty();
+        assertThat(decoded.accepted())
+                .anyMatch(one -> one instanceof HealthCheck check && check.result() == CheckResult.FAIL)
+                .anyMatch(one -> one instanceof ResourceUsage usage && usage.usagePercent() > 98);
+        assertThat(finder.size()).isZero();
+        assertThat(kept.free(true)).isGreaterThan(ROOM / 20);
+    }
+
+    private static Sample sample(String name, Map<String, String> own, double value) {
+        Map<String, String> labels = new HashMap<>(own);
+        labels.putAll(Map.of("__name__", name, "job", "node", "instance", "web-1:9100"));
+        return new Sample(labels, value, 0);
+    }
+
+    @Test
+    void seriesThatAreNotRememberedCountInTheirRequest() {
+        kept.add(ROOM);
+
+        assertThat(write(series("m", 0, 2000)).accepted()).hasSize(2000);
+        assertTooLarge(() -> write(series("m", 0, 5000)));
+    }
+
+    @Test
+    void summaryWithEverNewSeriesLeavesRoomForOthers() {
+        IntStream.range(0, 20).forEach(i -> write(series("noisy_count", i * 1000, i * 1000 + 1000)));
+
+        assertThat(kept.free(false)).isGreaterThan(ROOM / 5);
+    }
+
+    @Test
     void metricWithEverNewSeriesLeavesRoomForOthersAndItsKnownSeriesGoOn() {
-        assertThat(write(series("noisy", 0, 4000)).rejected())
-                .hasSizeBetween(1000, 2000)
-                .allMatch(one -> one.error().equals(TelemetryIntake.TOO_MANY_SERIES));
+        assertThat(write(series("noisy", 0, 4000)).accepted()).hasSize(4000);
+        assertThat(finder.size()).isBetween(2000, 3000);
         assertThat(kept.drainRefusals())
                 .singleElement()
-                .satisfies(one -> assertThat(one.getValue().what()).isEqualTo("new series of noisy from web-1"));
+                .satisfies(
+                        one -> assertThat(one.getValue().what()).isEqualTo("rates of new series of noisy from web-1"));
 
         assertThat(write(series("noisy", 0, 100)).accepted()).hasSize(100);
         assertThat(write(series("other", 0, 100)).accepted()).hasSize(100);

@@ -3,14 +3,19 @@ package io.tocsin.collect.push;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.bench.load.WriteRequests;
 import io.tocsin.bench.load.WriteRequests.Sample;
+import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
+import io.tocsin.collect.metrics.ShippedMappings;
+import io.tocsin.model.Budget;
 import io.tocsin.model.Metric;
 import io.tocsin.model.SystemState;
+import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.serve.BodyLimit;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -19,6 +24,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -87,6 +93,28 @@ class RemoteWriteProtocolTest {
                 .satisfies(metric -> assertThat(metric.node()).isEqualTo("web-1"));
         assertThat(clusterRouter.count("tocsin_collected_total", "source", "remote_write"))
                 .isEqualTo(1);
+    }
+
+    @Test
+    void floodThatHasEndedGivesItsBytesBackThoughNoSeriesIsNew(Vertx vertx) throws Exception {
+        Budget budget = new Budget(1_000_000, 0, () -> false);
+        ManualClock clock = new ManualClock(FakeClusterRouter.NOW);
+        server = clusterRouter
+                .serve(RemoteWriteProtocol.of(
+                        vertx,
+                        new PushSettings(true, 1 << 20, 5000, List.of()),
+                        new SeriesFinder(ShippedMappings.within(budget), MappingSettings.DEFAULT),
+                        new CollectorContext("main", "here", clock, new SimpleMeterRegistry())))
+                .await();
+        write(IntStream.range(0, 2000)
+                .mapToObj(i -> new Sample(Map.of("__name__", "noisy", "id", "r" + i), 1, AT))
+                .toArray(Sample[]::new));
+        assertThat(budget.free(false)).isLessThan(600_000);
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> {
+            clock.advance(Duration.ofMinutes(10));
+            return budget.free(false) == 1_000_000;
+        });
     }
 
     @Test

@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.Budget;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class SeriesCacheTest {
     private static final int BYTES = 1_000_000;
 
     private final Budget budget = new Budget(BYTES, 0, () -> false);
-    private long nanos;
-    private final SeriesCache cache = new SeriesCache(budget, () -> nanos);
+    private Instant now = Instant.EPOCH;
+    private final SeriesCache cache = new SeriesCache(budget);
 
     @Test
     void seriesWithoutSamplesAreForgottenAndGiveTheirBytesBack() {
@@ -19,11 +20,11 @@ class SeriesCacheTest {
         budget.add(BYTES - 800);
         assertThat(find(1, "first")).isEqualTo("first");
         assertThat(find(2, "first")).isEqualTo("first");
-        assertThat(find(3, "refused")).isEqualTo(KnownSeries.NO_ROOM.fault());
+        assertThat(find(3, "passing")).isEqualTo("passing");
         assertThat(cache.size()).isEqualTo(2);
 
         for (int i = 0; i < 3; i++) {
-            nanos += SeriesCache.FORGOTTEN_EARLY;
+            pass(SeriesCache.FORGOTTEN_EARLY);
             find(3, "new");
             assertThat(find(1, "again")).isEqualTo("first");
         }
@@ -35,7 +36,7 @@ class SeriesCacheTest {
     void seriesThatReportOnceInHalfAnHourAreRemembered() {
         find(1, "first");
         for (int i = 0; i < 10; i++) {
-            nanos += Duration.ofMinutes(30).toNanos();
+            pass(Duration.ofMinutes(30));
             find(100 + i, "another");
             assertThat(find(1, "again")).isEqualTo("first");
         }
@@ -47,15 +48,16 @@ class SeriesCacheTest {
         assertThat(find(1, "again")).isEqualTo("again");
     }
 
+    private void pass(Duration time) {
+        cache.sweep(now);
+        now = now.plus(time);
+        cache.sweep(now);
+    }
+
     private String find(int number, String created) {
         SeriesKey key = new SeriesKey();
         key.append(new byte[] {1, 2, 3, (byte) number}, 0, 4);
-        return cache.find(key.end(), () -> {
-                    SeriesCache.Claim claim = cache.admit("m" + number, "n" + number);
-                    return claim == null
-                            ? KnownSeries.NO_ROOM
-                            : KnownSeries.refused(created).with(claim);
-                })
+        return cache.find(key.end(), () -> KnownSeries.refused(created).with(cache.claim("m" + number, "n" + number)))
                 .fault();
     }
 }

@@ -3,6 +3,7 @@ package io.tocsin.collect.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.tocsin.collect.metrics.MetricType;
 import io.tocsin.collect.metrics.SampleBatch;
 import io.tocsin.model.Budget;
 import java.lang.management.ManagementFactory;
@@ -20,19 +21,31 @@ import org.junit.jupiter.api.Test;
 /** A line is parsed once for each target and kept once for all of them, however the pages change. */
 class KnownLinesTest {
     private static final int BYTES = 1 << 30;
+    private static final int SMALL = 1_000_000;
 
     private final SharedLines shared = new SharedLines();
-    private final Budget budget = new Budget(BYTES, 0, () -> false);
+    private Budget budget = new Budget(BYTES, 0, () -> false);
     private final List<String> parsed = new ArrayList<>();
-    private final ExpositionParser<String> parser = new ExpositionParser<>(
-            (name, type, labels) -> {
-                parsed.add(name);
-                return name;
-            },
-            budget,
-            shared,
-            Integer.MAX_VALUE,
-            null);
+    private final List<MetricType> types = new ArrayList<>();
+    private ExpositionParser<String> parser = parser();
+
+    private ExpositionParser<String> parser() {
+        return new ExpositionParser<>(
+                (name, type, labels) -> {
+                    parsed.add(name);
+                    types.add(type);
+                    return name;
+                },
+                budget,
+                shared,
+                Integer.MAX_VALUE,
+                null);
+    }
+
+    private void within(long bytes, long reserve) {
+        budget = new Budget(bytes, reserve, () -> false);
+        parser = parser();
+    }
 
     private static byte[] page(List<String> names) {
         return names.stream()
@@ -105,7 +118,7 @@ class KnownLinesTest {
 
     @Test
     void oversizedPageGetsLittleHoweverOftenItIsScrapedAndIsNotParsedBeyondThat() {
-        budget.add(BYTES - 1_000_000);
+        within(SMALL, 0);
         int taken = scrape(20_000);
 
         assertThat(taken).isBetween(100, 300);
@@ -116,11 +129,32 @@ class KnownLinesTest {
 
     @Test
     void largePageThatFitsIsTakenWholeAndKeepsItsSeriesWhenTheRoomRunsOut() {
-        budget.add(BYTES - 1_000_000);
+        within(SMALL, 0);
         assertThat(scrape(1000)).isEqualTo(1000);
         budget.add(BYTES);
 
         assertThat(scrape(1001)).isEqualTo(1000);
+    }
+
+    @Test
+    void pageThatTakesMoreThanHalfOfTheBudgetIsRememberedWhole() {
+        within(SMALL, 0);
+
+        assertThat(List.of(scrape(1500), scrape(1500))).containsOnly(1500);
+        assertThat(parsed).hasSize(1500);
+    }
+
+    @Test
+    void linesWithoutRoomAreReadWithTheirTypesAsFarAsTheReserveGoesAndHoldNothing() {
+        within(SMALL, SMALL / 16);
+        budget.add(SMALL);
+        byte[] page = "# TYPE jobs_total gauge\njobs_total 1\n".getBytes(StandardCharsets.UTF_8);
+        parser.parse(page, page.length, false, 0, (one, value, time) -> {});
+
+        assertThat(types).containsExactly(MetricType.GAUGE);
+        assertThat(List.of(scrape(100), scrape(100))).containsOnly(100);
+        assertThat(scrape(2000)).isBetween(100, 200);
+        assertThat(budget.free(false)).isZero();
     }
 
     @Test

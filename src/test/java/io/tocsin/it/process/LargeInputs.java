@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -89,6 +90,26 @@ final class LargeInputs {
         IntStream.range(0, 1_000_000)
                 .forEach(i -> page.append("m{a=\"").append(i).append("\"} 1\n"));
         return page.toString().getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** A page of 75,000 lines of 200 bytes, as of a large kube-state-metrics. Its last line says that a database is down. */
+    static byte[] pageOfPods() {
+        StringBuilder page = new StringBuilder();
+        IntStream.range(0, 75_000)
+                .forEach(i -> page.append(
+                        "kube_pod_figure_%d{namespace=\"shop\",pod=\"%s\",uid=\"%s\",container_id=\"%s\"} 1\n"
+                                .formatted(i / 5000, text("p" + i, 30), text("u" + i, 36), text("c" + i, 64))));
+        return page.append("pg_up 0\n").toString().getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** 2,000 new series of a gauge and of a summary, each of a new target. */
+    static HttpCaller.Answer newTargets(HttpCaller http, int request) {
+        List<WriteRequests.Sample> samples = IntStream.range(request * 2000, request * 2000 + 2000)
+                .mapToObj(i ->
+                        Map.of("__name__", i % 2 == 0 ? "noisy" : "noisy_count", "job", "j" + i, "instance", "a:1"))
+                .map(labels -> new WriteRequests.Sample(labels, 1, 0))
+                .toList();
+        return http.post("/api/v1/write", PROTOBUF, WriteRequests.compressed(WriteRequests.version1(samples)));
     }
 
     private static JsonArray array(int size, IntFunction<Object> item) {

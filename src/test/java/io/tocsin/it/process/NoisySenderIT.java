@@ -84,8 +84,29 @@ class NoisySenderIT {
     }
 
     @Test
+    void remoteWriteOfEverNewTargets() {
+        newServersPageDuring(
+                () -> IntStream.range(0, 250).forEach(request -> LargeInputs.newTargets(appliance.http(), request)));
+        awaitAlertThatNames("127.0.0.1 by remote_write");
+    }
+
+    @Test
+    void largePageOfARealSenderIsReadToItsEnd() {
+        scrape(1, LargeInputs.pageOfPods(), 4);
+
+        await().untilAsserted(() -> assertThat(appliance.http().alerts("&alert_type=postgresql_down"))
+                .hasSize(1));
+    }
+
+    @Test
     void fourPagesOfAMillionSeries() {
-        byte[] page = LargeInputs.page();
+        scrape(4, LargeInputs.page(), 12);
+        awaitAlertThatNames("of job big");
+        restart();
+    }
+
+    /** Has some jobs scrape a page, so many times in all. */
+    private void scrape(int jobs, byte[] page, int times) {
         AtomicInteger scrapes = new AtomicInteger();
         int exporter = vertx.createHttpServer()
                 .requestHandler(request ->
@@ -94,19 +115,17 @@ class NoisySenderIT {
                 .await()
                 .actualPort();
         StringBuilder config = new StringBuilder(receivers + "collect:\n  scrape:\n");
-        IntStream.range(0, 4)
+        IntStream.range(0, jobs)
                 .forEach(
                         i -> config.append("    big%d: {every: 10s, labels: {node: big%d}, targets: ['127.0.0.1:%d']}\n"
                                 .formatted(i, i, exporter)));
         appliance.config(config.toString());
 
         newServersPageDuring(() -> {
-            await().until(() -> scrapes.get() >= 12);
+            await().until(() -> scrapes.get() >= times);
             assertThat(appliance.http().post("/-/reload", new JsonObject()).status())
                     .isEqualTo(200);
         });
-        awaitAlertThatNames("of job big");
-        restart();
     }
 
     private void restart() {
