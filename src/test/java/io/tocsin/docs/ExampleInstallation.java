@@ -50,7 +50,8 @@ final class ExampleInstallation {
                 Files.copy(file, home.resolve(file));
             }
         }
-        config = (ObjectNode) YAML.readTree(home.resolve(CONFIG).toFile());
+        // the shipped file has only comments
+        config = YAML.readTree(home.resolve(CONFIG).toFile()) instanceof ObjectNode keys ? keys : YAML.createObjectNode();
     }
 
     /** Whether a block says which file of Tocsin it belongs in. */

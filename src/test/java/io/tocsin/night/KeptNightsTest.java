@@ -113,7 +113,7 @@ class KeptNightsTest {
         Transcript transcript =
                 SIMULATION.play(KeptNights.read("default-level-counts-from-its-" + wait + "-under-a-switch"));
 
-        assertThat(TranscriptText.of(transcript).lines().filter(line -> line.contains("ops-a-phone")))
+        assertThat(TranscriptText.of(transcript).lines().filter(line -> line.contains("ops-a-phone: escalated")))
                 .first()
                 .asString()
                 .startsWith(due);

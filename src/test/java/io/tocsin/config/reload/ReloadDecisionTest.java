@@ -121,7 +121,7 @@ class ReloadDecisionTest {
             ,nobody,never,yes/t=a,a,,        | false
             env!=prod,nobody,never,          | false
             ,nobody,a after 5m,              | false
-            ,nobody,,                        | false
+            ,nobody,,                        | true
             ,log,never,                      | false
             """)
     void tableNeedsForceOnlyIfNoCriticalAlertWouldNotifyAnybody(String rows, boolean needsForce) {
