@@ -33,7 +33,7 @@ cases:
     node_memory_MemAvailable_bytes{node=n1, job=node}: 500x39 500-18x27 500x19 500-18x27
   timeline:
   - {at: 36m, expect: {fires: [{alert_type: memory_leak}]}}
-  - {at: 54m30s, expect: {alerts: [{alert_type: memory_leak, state: firing}, {alert_type: memory_usage, not_told: consequence of memory_leak n1}]}}
+  - {at: 54m30s, expect: {fires: [{alert_type: memory_leak, severity: critical}]}}
 - name: a buffer pool that fills as fast, and levels off at 84 %, is quiet
   interval: 15s
   scraped:

@@ -2,6 +2,7 @@ package io.tocsin.model;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Divides a {@link Budget} by dynamic thresholds, as a switch divides its buffer among its ports. The series of one name, such as a
@@ -11,10 +12,14 @@ import java.util.Map;
  */
 public final class Shares {
     private static final int NAMES_OF_A_SENDER = 3;
+    private static final int COUNTERS = 256;
 
     private final Budget budget;
     private final boolean urgent;
-    private final Map<String, Long> byName = new HashMap<>();
+
+    /** A count-min sketch with two rows, so that a flood of names takes no memory here. A name holds no more than either of its counters. */
+    private final long[] byName = new long[2 * COUNTERS];
+
     private final Map<String, Long> bySender = new HashMap<>();
 
     /** @param urgent whether the reserve counts as free */
@@ -35,15 +40,22 @@ public final class Shares {
      */
     public boolean admit(String name, String sender, long bytes, long free) {
         long left = Math.min(free, budget.free(urgent));
-        return byName.getOrDefault(name, 0L) + bytes <= left
+        return Math.min(byName[counter(name, 0)], byName[counter(name, 1)]) + bytes <= left
                 && bySender.getOrDefault(sender, 0L) + bytes <= NAMES_OF_A_SENDER * left;
     }
 
     /** Counts more bytes for a name and a sender, which may be null, or fewer if the number is negative. */
     public void add(String name, String sender, long bytes) {
-        byName.merge(name, bytes, Shares::sum);
+        byName[counter(name, 0)] += bytes;
+        byName[counter(name, 1)] += bytes;
         bySender.merge(sender, bytes, Shares::sum);
         budget.add(bytes);
+    }
+
+    /** Each row goes by another byte of the name's Fibonacci hash. */
+    private static int counter(String name, int row) {
+        int hash = Objects.hashCode(name) * 0x9E3779B9;
+        return row * COUNTERS + (hash >>> 24 - 8 * row & COUNTERS - 1);
     }
 
     private static Long sum(Long held, Long more) {

@@ -51,7 +51,9 @@ final class ExampleInstallation {
             }
         }
         // the shipped file has only comments
-        config = YAML.readTree(home.resolve(CONFIG).toFile()) instanceof ObjectNode keys ? keys : YAML.createObjectNode();
+        config = YAML.readTree(home.resolve(CONFIG).toFile()) instanceof ObjectNode keys
+                ? keys
+                : YAML.createObjectNode();
     }
 
     /** Whether a block says which file of Tocsin it belongs in. */

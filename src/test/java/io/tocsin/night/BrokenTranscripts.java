@@ -100,6 +100,11 @@ abstract class BrokenTranscripts {
                 one.shown());
     }
 
+    /** A kept night at a site whose default rota gets no first page, which could be taken for the step that a test removes. */
+    static Night whereTheRotaWaits(String name) {
+        return KeptNights.read(name).with(List.of(new Event.RotaWaits(ALL_NIGHT)));
+    }
+
     /** The night passes as it is played, and has a kind of violation after a fault. */
     void assertFinds(String kind, Consumer<Transcript> fault) {
         Installation installation = new Installation(List.of("db", "shop"), NODES, quorum, rows, List.of(), 2 * END);

@@ -134,6 +134,9 @@ sealed interface Event {
     /** All night, the {@link StepRules} stand beside the other rules. */
     record RulesAddSteps(Span span) implements Event {}
 
+    /** The site has switched off the rule that pages the default rota at once, so only the escalation reaches it. */
+    record RotaWaits(Span span) implements Event {}
+
     /** The default rules are those of an earlier release. */
     record ReleasedRules(Span span, String release) implements Event {}
 

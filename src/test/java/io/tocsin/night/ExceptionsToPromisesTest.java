@@ -111,7 +111,7 @@ class ExceptionsToPromisesTest extends BrokenTranscripts {
     @Test
     void defaultChannelAnswersForAllOnlyIfTheAlertItselfWasPassedToIt() {
         assertFinds(
-                KeptNights.read("default-channel-answers-for-an-unreachable-team"),
+                whereTheRotaWaits("default-channel-answers-for-an-unreachable-team"),
                 NOT_SHOWN,
                 without(to("slack").and(one -> one.at() < 22 * Span.MINUTE)));
     }

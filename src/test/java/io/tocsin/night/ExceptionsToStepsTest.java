@@ -152,13 +152,13 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
 
     @Test
     void stepsCountFromThePageAfterARepair() {
-        assertFinds(KeptNights.read("steps-wait-for-the-end-of-a-repair"), MISSED, later(90, to("ops-b-phone")));
+        assertFinds(whereTheRotaWaits("steps-wait-for-the-end-of-a-repair"), MISSED, later(90, to("ops-b-phone")));
     }
 
     @Test
     void stepOfAnUnreachableRotaIsUsedUpOnlyForALaterOne() {
         assertFinds(
-                KeptNights.read("steps-are-used-up-for-an-unreachable-rota"),
+                whereTheRotaWaits("steps-are-used-up-for-an-unreachable-rota"),
                 MISSED,
                 without(to("shop-lead-phone").and(between(2800, 2900))));
     }
@@ -166,7 +166,7 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
     @Test
     void stepOfAPhoneThatWorksAgainIsUsedUpOnlyForALaterOne() {
         assertFinds(
-                KeptNights.read("step-is-used-up-as-a-phone-works-again"),
+                whereTheRotaWaits("step-is-used-up-as-a-phone-works-again"),
                 MISSED,
                 without(to(LEAD).and(between(1300, 1400))));
     }
@@ -437,13 +437,13 @@ class ExceptionsToStepsTest extends BrokenTranscripts {
 
     @Test
     void stepToUnreachablePeopleCountsOnlyIfTheDefaultRoutingPages() {
-        assertFinds(KeptNights.read("unreachable-rota-beside-a-chat"), "a step is missed", without(to("pagerduty")));
+        assertFinds(whereTheRotaWaits("unreachable-rota-beside-a-chat"), "a step is missed", without(to("pagerduty")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"paged-alert-joins-a-cause-on-its-route", "paged-alert-shares-the-default-escalation"})
     void causeWithTheSameStepsExcusesOneOnlyUntilItsOwnIsDue(String night) {
-        assertFinds(KeptNights.read(night), MISSED, later(90, to("ops-a-phone")));
+        assertFinds(whereTheRotaWaits(night), MISSED, later(90, to("ops-a-phone")));
     }
 
     @Test

@@ -450,7 +450,9 @@ final class Manual {
                 routes.addAll(StepRules.routes(labels));
             }
             if (rows.isEmpty()) {
-                List<String> paged = List.of("slack", "pagerduty", "oncall");
+                List<String> paged = night.all(Event.RotaWaits.class).isEmpty()
+                        ? List.of("slack", "pagerduty", "oncall")
+                        : List.of("slack", "pagerduty");
                 List<String> receivers = critical ? paged : List.of("slack");
                 routes.add(new Route(null, receivers, shipped, true, Row.DEFAULT_GROUP_WAIT, 0));
             }

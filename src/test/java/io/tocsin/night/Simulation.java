@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Plays and judges nights, each under the rules that it names, which stay loaded until it is closed. Any number of threads may use it. */
 final class Simulation implements AutoCloseable {
-    private record Choice(Path folder, boolean withSiteRules, boolean withSteps) {}
+    private record Choice(Path folder, boolean withSiteRules, boolean withSteps, boolean rotaWaits) {}
 
     private final Map<Choice, RuleSet> loaded = new HashMap<>();
 
@@ -23,7 +23,12 @@ final class Simulation implements AutoCloseable {
                 .findFirst()
                 .orElse(Path.of("rules"));
         return loaded.computeIfAbsent(
-                new Choice(folder, night.repeatsAlerts(), StepRules.areIn(night)), Simulation::load);
+                new Choice(
+                        folder,
+                        night.repeatsAlerts(),
+                        StepRules.areIn(night),
+                        !night.all(Event.RotaWaits.class).isEmpty()),
+                Simulation::load);
     }
 
     private static RuleSet load(Choice choice) {
@@ -34,6 +39,9 @@ final class Simulation implements AutoCloseable {
                             : RuleFolder.read(choice.folder, false).texts());
             if (choice.withSteps) {
                 texts.put("site/steps.drl", StepRules.drl());
+            }
+            if (choice.rotaWaits) {
+                texts.remove("routing/oncall_rota.drl");
             }
             return RuleSet.of(texts);
         } catch (RuleProblems refused) {

@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
  */
 public final class SplitDefaults {
     private static final String ORIGIN = "cause/likely.drl";
-    private static final List<String> PARTS = List.of("etcd/likely.drl", "mongodb/likely.drl", "program/likely.drl", "proxmox/likely.drl");
+    private static final List<String> PARTS =
+            List.of("etcd/likely.drl", "mongodb/likely.drl", "program/likely.drl", "proxmox/likely.drl");
 
     /** The fact by which the parts hand their links to the origin. */
     private static final String LINK = "LikelyLink";

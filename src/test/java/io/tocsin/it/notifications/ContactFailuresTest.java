@@ -102,6 +102,7 @@ class ContactFailuresTest {
                   bob-ntfy: %s
                   eve-ntfy: %s
                 oncall:
+                  calls_for: info
                   rotas: {oncall: {people: [%s]}}
                   people: {%s}
                 """.formatted(

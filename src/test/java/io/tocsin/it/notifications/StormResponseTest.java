@@ -352,6 +352,9 @@ class StormResponseTest {
                 "postgresql://" + PostgresServer.USER + ":any@127.0.0.1:" + database.port() + "/" + database.database(),
                 "hazelcast.enabled",
                 "true",
+                // a recording of the same instant is in the folder, as the clock stands still
+                "telemetry.record",
+                "false",
                 "hazelcast.key_file",
                 TestKey.FILE.toString(),
                 "hazelcast.cluster_name",

@@ -44,7 +44,7 @@ class CriticalAlertCheckTest {
 
     @Test
     void newInstallationIsToldOnceThatOnlyTheLogIsNotified() throws IOException {
-        assertThat(warnings(""))
+        assertThat(warnings(Files.readString(Path.of("config/tocsin.yaml"))))
                 .containsExactly(
                         project.resolve("config/tocsin.yaml")
                                 + ": warning: a critical alert would reach only the log; add a receiver, see ./tocsin help notifications");
