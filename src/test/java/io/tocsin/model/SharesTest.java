@@ -36,7 +36,7 @@ class SharesTest {
     void reserveIsLeftWhenAllElseIsTaken() {
         // names share their counters, so each seems to hold a few bytes of others
         assertThat(flood(shares, i -> "name" + i, i -> "node" + i)).isBetween(990, 1000);
-        assertThat(budget.take(budget.free(false))).isTrue();
+        budget.add(budget.free(false));
         assertThat(flood(new Shares(budget, true), i -> "name" + i, i -> "node" + i))
                 .isEqualTo(80);
     }

@@ -57,7 +57,11 @@ class DifferentConfigurationsTest {
 
     private LocalAppliance member(int number, String config, String key) {
         Path rules = EditedRules.only(
-                        folder.resolve(number + "/rules"), "threshold/component", "routing/log", "routing/pagerduty", "routing/receiver_alerts")
+                        folder.resolve(number + "/rules"),
+                        "threshold/component",
+                        "routing/log",
+                        "routing/pagerduty",
+                        "routing/receiver_alerts")
                 .withShortTimes()
                 .folder();
         return new LocalAppliance(folder.resolve("" + number), rules)

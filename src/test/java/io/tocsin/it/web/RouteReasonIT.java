@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RouteReasonIT {
     @Test
     void routeByTheKeyAlertsIsNotExplainedBySlack(@TempDir Path home) {
-        Path rules = EditedRules.only(home.resolve("rules"), "threshold/memory", "routing/slack", "routing/receiver_alerts")
+        Path rules = EditedRules.only(
+                        home.resolve("rules"), "threshold/memory", "routing/slack", "routing/receiver_alerts")
                 .withShortTimes()
                 .folder();
         try (LocalAppliance tocsin = new LocalAppliance(home, rules)
