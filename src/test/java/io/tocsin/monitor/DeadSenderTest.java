@@ -22,6 +22,7 @@ import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.Severity;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
+import io.tocsin.model.Topology;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.store.ClusterSnapshot;
 import io.tocsin.store.Transaction;
@@ -136,6 +137,19 @@ class DeadSenderTest extends SharedRulesFixture {
         fixture.monitor().execute(new Command.Forget(null, "web-1", "ann", null), at(second));
         pass(HOUR);
         assertThat(fixture.alerts()).isEmpty();
+    }
+
+    @Test
+    void declaredNodeStillPagesIfItsWarningWasResolvedByHand() {
+        fixture.close();
+        fixture = new MonitorFixture(rules, new Topology("default", List.of("web-1"), 1));
+        send(HOUR, () -> machines(1));
+        pass(2 * MINUTE);
+        fixture.resolve(second, fixture.alert("node_silent").id());
+
+        pass(10 * MINUTE);
+
+        assertThat(fixture.alert("node_silent").severity()).isEqualTo(Severity.CRITICAL);
     }
 
     @Test

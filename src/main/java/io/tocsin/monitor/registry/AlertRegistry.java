@@ -383,6 +383,21 @@ public final class AlertRegistry {
         }
     }
 
+    /**
+     * Reassesses the key of an alert that was just resolved by hand when the hold of a worse finding ends. A silent node sends no
+     * reading that would do so, and its page would never come.
+     *
+     * @param before the alert as it was open
+     */
+    public void reassessIfWorse(Life before, Instant now) {
+        AlertKey key = before.alert().key();
+        List<Standing> standing = evidence.standing(key);
+        Instant holdEnd = Lifecycle.nextHoldEnd(before, standing, now);
+        if (holdEnd != null && muted.containsKey(key) && !isMuted(key, standing)) {
+            deadlines.set(key, holdEnd);
+        }
+    }
+
     /** Reassesses the muted keys at an instant; those without findings by then are clear. */
     public void reassessMuted(Instant at) {
         muted.keySet().forEach(key -> deadlines.set(key, at));

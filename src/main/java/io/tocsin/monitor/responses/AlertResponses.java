@@ -249,6 +249,7 @@ public final class AlertResponses {
         ended.forEach(one -> alerts.resolve(alerts.life(one.alert().id()), new Signal.Resolve(by, null), now));
         CommandResult result = result(life, decision, command.answeredAt(), now);
         alerts.unmuteIfClear(life.alert().key(), now);
+        alerts.reassessIfWorse(life, now);
         ended.forEach(one -> alerts.unmuteIfClear(one.alert().key(), now));
         return result;
     }
