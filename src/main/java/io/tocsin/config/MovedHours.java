@@ -36,12 +36,14 @@ public record MovedHours(ZoneId zone, List<String> keys) {
     private static final DocumentKind NOTICES = DocumentKind.of("upgrade_notice", "notice about an upgrade");
     private static final String NOTICE = "moved hours";
     private static final int FIRST_IN_TIME_ZONE = 3;
+    private static final int PRESENT_SET = 4;
 
     /** Reads the key {@code defaults}, which has no other effect, and says that it can go. */
     static MovedHours read(ConfigSection root, ConfigSection rules, TimeZones zones) {
         Integer defaults = root.has("defaults") ? root.value("defaults") : null;
         if (defaults != null) {
-            root.warning("defaults", "has no effect, as there is only one set of defaults; remove it");
+            String changed = defaults < PRESENT_SET ? ", which changes who is paged (see the upgrade steps)" : "";
+            root.warning("defaults", "has no effect, as there is only one set of defaults" + changed + "; remove it");
         }
         if (defaults != null && defaults >= FIRST_IN_TIME_ZONE
                 || rules.has("zone")

@@ -70,6 +70,8 @@ class ShippedFileTest {
                 List.of(load(site + "defaults: " + number, Map.of()), load(site, Map.of("TOCSIN__DEFAULTS", number)))) {
             assertThat(with.settings()).isEqualTo(without.settings());
             assertThat(with.warnings()).singleElement().asString().contains("defaults", "has no effect", "remove it");
+            assertThat(with.warnings().toString().contains("changes who is paged"))
+                    .isEqualTo(!number.equals("4"));
         }
     }
 
