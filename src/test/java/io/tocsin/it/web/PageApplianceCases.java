@@ -291,6 +291,9 @@ class PageApplianceCases {
 
             phone.locator("[data-way=call] [name=every]").selectOption("600000");
             phone.locator("[data-way=call] [name=severity]").selectOption("critical");
+            // quiet hours are on by default, and switching them on by hand chooses the zone of the phone
+            assertThat(phone.locator("[data-way=quiet] [type=checkbox]")).isChecked();
+            phone.locator("[data-way=quiet] [type=checkbox]").uncheck();
             phone.locator("[data-way=quiet] [type=checkbox]").check();
             phone.locator("[data-act=save-ways]").click();
             assertThat(phone.locator("[data-act=reset-ways]")).isVisible();
@@ -306,7 +309,7 @@ class PageApplianceCases {
             assertThat(phone.locator(".test-results li"))
                     .containsText(new String[] {"Push failed", "SMS delivered", "Call failed"});
             PackagedJar.Result again = tocsin.run("oncall", "ways", "ann", "--reset");
-            assertThat(again.out()).contains("quiet hours: none").doesNotContain("every");
+            assertThat(again.out()).contains("quiet hours: 22:00-07:00 (UTC)").doesNotContain("every");
             assertThat(phone.evaluate("document.documentElement.scrollWidth")).isEqualTo(Browser.Look.PHONE.width());
             assertThat(onPhone.complaints()).isEmpty();
         }
