@@ -84,7 +84,7 @@ public final class SeriesFinder {
         return cache.find(key, () -> create.apply(key.toBytes()));
     }
 
-    /** Gives back the bytes of the series that have ended. To be called about once a minute. */
+    /** Gives back the bytes of the series that have ended. The intake calls it on its timer. */
     void sweep(Instant now) {
         cache.sweep(now);
     }
