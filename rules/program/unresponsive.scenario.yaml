@@ -336,6 +336,22 @@ cases:
       - {type: health_check, node: shop, labels: {depends_on: "n1,n2"}, check_name: shop, result: pass, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
       - {type: health_check, node: n1, labels: {job: kafka}, check_name: kafka, result: timeout, ttl: 45s, details: {url: "http://n1", node_connection: accepted}}
     expect: {fires: [{alert_type: program_unresponsive, severity: critical}]}
+- name: a standby that hangs pages although its site works with the primary
+  timeline:
+  - at: 0s
+    send:
+    - {type: health_check, node: shop, labels: {depends_on: "n1,n2"}, check_name: shop, result: pass, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
+    - {type: metric, node: n2, labels: {job: postgres}, name: pg_up, value: 1}
+  - at: 6m
+    every:
+      from: 15s
+      until: 6m
+      step: 15s
+      send:
+      - {type: health_check, node: shop, labels: {depends_on: "n1,n2"}, check_name: shop, result: pass, ttl: 45s, details: {url: "https://shop", answered_by_node: true}}
+      - {type: health_check, node: n1, labels: {job: postgres}, check_name: postgres, result: pass, ttl: 45s, details: {url: "http://n1"}}
+      - {type: health_check, node: n2, labels: {job: postgres}, check_name: postgres, result: timeout, ttl: 45s, details: {url: "http://n2", node_connection: accepted}}
+    expect: {fires: [{alert_type: program_unresponsive, node: n2, severity: critical}]}
 - name: a machine that hangs beside a healthy site keeps its own alerts
   timeline:
   - at: 0s
