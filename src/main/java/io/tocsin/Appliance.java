@@ -339,6 +339,7 @@ public final class Appliance implements AutoCloseable {
                 members.joined(),
                 store.reachable(),
                 true,
+                monitor.restored(),
                 monitor.problem().orElse(null),
                 monitor.notMonitored().size());
         Supplier<List<String>> receivers = () -> reconfiguration.inForce().receiversWithoutWays().stream()

@@ -49,6 +49,9 @@ final class ServiceRoutes {
                 .put("joined", now.joined())
                 .put("store", now.store())
                 .put("rules", now.rules());
+        if (!now.restored()) {
+            answer.put("restore", false);
+        }
         if (now.restoring() > 0) {
             answer.put("restoring", now.restoring());
         }

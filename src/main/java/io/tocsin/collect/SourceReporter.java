@@ -211,8 +211,10 @@ public final class SourceReporter {
             dropping = true;
             log.warn(
                     LogFamily.FAILURE,
-                    "❌ readings of collector {} are dropped: {}",
+                    "❌ readings of collector {} are {}: {}",
                     Text.clean(source),
+                    // they may still be waiting for their lane
+                    reason.equals("timeout") ? "late or dropped" : "dropped",
                     explained(reason));
         }
         return Future.succeededFuture(false);

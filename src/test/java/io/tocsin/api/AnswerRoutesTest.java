@@ -526,7 +526,7 @@ class AnswerRoutesTest {
         api.history.lives.clear();
         assertPage(api.get(link), 200, "This alert is no longer stored");
 
-        api.readiness = new Readiness(true, false, true, null, 0);
+        api.readiness = new Readiness(true, false, true, true, null, 0);
         assertPage(api.get(link), 200, "The store is unavailable, so the alert is not shown", "value=\"ack\"");
     }
 

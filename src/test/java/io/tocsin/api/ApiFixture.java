@@ -97,7 +97,7 @@ final class ApiFixture implements AutoCloseable {
     final PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     final Queue<Command> commands = new ConcurrentLinkedQueue<>();
     final Queue<JsonObject> queries = new ConcurrentLinkedQueue<>();
-    volatile Readiness readiness = new Readiness(true, true, true, null, 0);
+    volatile Readiness readiness = new Readiness(true, true, true, true, null, 0);
     volatile Instant now = NOW;
 
     /** Set before the start, it takes the place of {@link #now} and has the timers of the API too. */

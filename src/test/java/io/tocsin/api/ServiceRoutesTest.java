@@ -39,7 +39,7 @@ class ServiceRoutesTest {
 
     @Test
     void healthDoesNotDependOnReadiness() throws Exception {
-        api.readiness = new Readiness(false, false, false, null, 0);
+        api.readiness = new Readiness(false, false, false, true, null, 0);
 
         assertThat(api.get("/-/healthy").statusCode()).isEqualTo(200);
     }
@@ -50,15 +50,27 @@ class ServiceRoutesTest {
         assertThat(ready.statusCode()).isEqualTo(200);
         assertThat(ready.bodyAsJsonObject()).isEqualTo(readiness(true, true, true, true));
 
-        api.readiness = new Readiness(true, true, true, null, 2);
+        api.readiness = new Readiness(true, true, true, true, null, 2);
         assertThat(api.get("/-/ready").bodyAsJsonObject())
                 .as("while two clusters are restored")
                 .isEqualTo(readiness(true, true, true, true).put("restoring", 2));
 
-        api.readiness = new Readiness(true, true, false, null, 0);
+        api.readiness = new Readiness(true, true, false, true, null, 0);
         var not = api.get("/-/ready");
         assertThat(not.statusCode()).isEqualTo(503);
         assertThat(not.bodyAsJsonObject()).isEqualTo(readiness(false, true, true, false));
+    }
+
+    @Test
+    void memberIsNotReadyBeforeItHasRestoredItsAlerts() throws Exception {
+        api.readiness = new Readiness(true, true, true, false, null, 1);
+
+        var restoring = api.get("/-/ready");
+
+        assertThat(restoring.statusCode()).isEqualTo(503);
+        assertThat(restoring.bodyAsJsonObject())
+                .isEqualTo(
+                        readiness(false, true, true, true).put("restore", false).put("restoring", 1));
     }
 
     private static JsonObject readiness(boolean ready, boolean joined, boolean store, boolean rules) {

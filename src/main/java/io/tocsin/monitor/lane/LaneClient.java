@@ -39,6 +39,8 @@ public final class LaneClient {
     /** Counts the calls that are refused because the lane has lost its thread; null if it has not. */
     private Counter refused;
 
+    private volatile boolean restored;
+
     private static final class Call<T> {
         /** Null after the end of the call: a stuck thread may keep the call for good, but then without its telemetry. */
         private volatile Function<LaneVerticle, Future<T>> work;
@@ -54,6 +56,15 @@ public final class LaneClient {
 
     LaneClient(int lane) {
         this.lane = lane;
+    }
+
+    /** Whether the restores that the lane's start began have ended. One that failed has ended too, as it may never succeed. */
+    public boolean restored() {
+        return restored;
+    }
+
+    void firstRestoresEnded() {
+        restored = true;
     }
 
     /**

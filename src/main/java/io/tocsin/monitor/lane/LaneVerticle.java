@@ -143,7 +143,10 @@ public final class LaneVerticle extends VerticleBase {
         startTimers();
         client.connect(this, context);
         // most members have restored their clusters by then; the others go on while the rest is restored
-        return monitors.opened().timeout(MAX_START_MS, TimeUnit.MILLISECONDS).otherwiseEmpty();
+        return monitors.opened()
+                .andThen(ended -> client.firstRestoresEnded())
+                .timeout(MAX_START_MS, TimeUnit.MILLISECONDS)
+                .otherwiseEmpty();
     }
 
     private void createParts() {

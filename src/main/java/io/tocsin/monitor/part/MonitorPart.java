@@ -12,6 +12,7 @@ import io.tocsin.model.Silence;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.health.MemberProblems;
 import io.tocsin.monitor.lane.ClusterDirectory;
+import io.tocsin.monitor.lane.LaneClient;
 import io.tocsin.monitor.lane.LaneSettings;
 import io.tocsin.monitor.lane.LaneSupervisor;
 import io.tocsin.monitor.lane.LaneVerticle;
@@ -212,6 +213,11 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
     /** Why the lanes cannot do their work without a restart; empty if they can. */
     public Optional<String> problem() {
         return lanes.problem();
+    }
+
+    /** Whether each lane has ended the restores that its start began. Any thread. */
+    public boolean restored() {
+        return directory.lanes().stream().allMatch(LaneClient::restored);
     }
 
     /** The clusters that this member should monitor, and does not at present. */

@@ -305,6 +305,38 @@ class SlowStoreTest {
         await().until(() -> sqlite.clusters().size() == 5);
     }
 
+    @Test
+    void laneIsRestoredOnceItsFirstClustersAreOpenOrHaveFailed() throws Exception {
+        get(vertx.undeploy(lane));
+        ClusterDirectory restarted = new ClusterDirectory(1, Set.of());
+        restarted.replaceKnown(Set.of("a", "b"));
+        LaneClient client = restarted.lanes().get(0);
+        damaged = "b";
+        claims.drainPermits();
+        TestLanes.deploy(
+                vertx,
+                0,
+                settings,
+                new LaneVerticle.Services(
+                        services.store(),
+                        restarted,
+                        () -> now,
+                        () -> jumps,
+                        new SimpleMeterRegistry(),
+                        any -> false,
+                        Ownership.alone(null),
+                        ReadingHandover.NONE,
+                        null,
+                        () -> silences));
+        await().until(claims::hasQueuedThreads);
+        assertThat(client.restored()).isFalse();
+
+        claims.release(100);
+
+        await().until(client::restored);
+        assertThat(sqlite.clusters()).containsExactly("a");
+    }
+
     private void refuseTelemetryUntil(int second) {
         full = true;
         now = MonitorFixture.at(second);
