@@ -169,8 +169,11 @@ class UpgradeIT {
                 Map.of(),
                 PackagedJar.command("check", "--show", "--config", name + ".yaml", "--rules", "../rules"));
         assertThat(check.code()).as(check.all()).isZero();
+        // no file switches recording off, and the upgrade steps announce its new default
+        String expected = Files.readString(config.resolve(name + ".txt"))
+                .replace("telemetry.record = false", "telemetry.record = true");
         assertThat(check.out().lines().map(line -> line.replaceFirst(" *(#.*)?$", "")))
-                .containsAll(Files.readAllLines(config.resolve(name + ".txt")));
+                .containsAll(expected.lines().toList());
     }
 
     /** Compiling all rules would take most of the time of a test that does not need them. */
