@@ -26,6 +26,7 @@ import io.tocsin.serve.Responses;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.kept.AuditLog;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
@@ -179,6 +180,7 @@ final class HttpSecurity {
                 new AuthorizationHandler(access, auditor, registry, streams, proxies, senders, clock);
         int rate = settings.intakeLimit();
         RateLimiter limiter = rate > 0 ? new RateLimiter(2 * rate, rate) : null;
+        RetriedCommands retries = new RetriedCommands(clock);
         return new Routes.Guard() {
             @Override
             public void received(RoutingContext ctx) {
@@ -196,6 +198,15 @@ final class HttpSecurity {
                 return limiter == null || route == null || route.overRateStatus() == 0
                         ? admitted
                         : admitted.compose(done -> limitIntake(ctx, limiter, route.overRateStatus()));
+            }
+
+            @Override
+            public void handle(RoutingContext ctx, HttpRoute route, Handler<RoutingContext> handler) {
+                if (route.auditAction() == null) {
+                    handler.handle(ctx);
+                } else {
+                    retries.handle(ctx, handler);
+                }
             }
         };
     }

@@ -39,6 +39,8 @@ public final class Responses {
 
     private static final String WARNINGS = "tocsin.warnings";
 
+    private static final String REPLY = "tocsin.reply";
+
     private static final String JSON = "application/json";
 
     private Responses() {}
@@ -64,8 +66,24 @@ public final class Responses {
         write(ctx, status, JSON, value instanceof Buffer buffer ? buffer : Json.encodeToBuffer(value));
     }
 
+    /** The body with which a request will succeed, also if its client is gone by then. It fails if the request does. */
+    public static Future<Buffer> reply(RoutingContext ctx) {
+        Promise<Buffer> reply = Promise.promise();
+        ctx.put(REPLY, reply);
+        return reply.future();
+    }
+
+    /** @param fault null if the request has succeeded */
+    private static void completeReply(RoutingContext ctx, Buffer body, HttpFault fault) {
+        Promise<Buffer> reply = ctx.remove(REPLY);
+        if (reply != null) {
+            reply.complete(body, fault);
+        }
+    }
+
     /** Answers unless the client is gone; HEAD gets the headers alone. */
     public static void write(RoutingContext ctx, int status, String type, Buffer body) {
+        completeReply(ctx, body, status < 300 ? null : new HttpFault(status, "the first attempt has failed"));
         Promise<Buffer> subrequest = Subrequest.take(ctx);
         if (subrequest != null) {
             subrequest.complete(body);
@@ -95,6 +113,7 @@ public final class Responses {
 
     /** Answers without a body, unless the client is gone. */
     public static void empty(RoutingContext ctx, int status) {
+        completeReply(ctx, Buffer.buffer(), null);
         if (!ctx.response().closed()) {
             ctx.response().setStatusCode(status).end();
         }
@@ -114,6 +133,7 @@ public final class Responses {
             return;
         }
         HttpFault fault = fault(ctx, ctx.failure());
+        completeReply(ctx, null, fault);
         Promise<Buffer> subrequest = Subrequest.take(ctx);
         if (subrequest != null) {
             subrequest.fail(fault);

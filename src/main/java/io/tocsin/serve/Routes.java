@@ -33,6 +33,11 @@ public final class Routes {
          * @param route null if there is none; the request is then answered with 404 or 405
          */
         Future<?> admit(RoutingContext ctx, HttpRoute route);
+
+        /** Passes an admitted request, whose body has been read, to the handler of its route. */
+        default void handle(RoutingContext ctx, HttpRoute route, Handler<RoutingContext> handler) {
+            handler.handle(ctx);
+        }
     }
 
     private final Router router;
@@ -95,7 +100,7 @@ public final class Routes {
                     if (route.parameters != null) {
                         RequestParameters.refuseUnknown(ctx, route.parameters);
                     }
-                    route.handler.handle(ctx);
+                    guard.handle(ctx, route, route.handler);
                     return null;
                 })
                 .onFailure(ctx::fail);

@@ -122,6 +122,26 @@ class CommandRoutesTest {
                 .containsExactly(new Command.NextPerson(ID, "ann"), new Command.NextPerson(ID, "ann", "db"));
     }
 
+    private int escalate(String key, String by) throws Exception {
+        Buffer body = JsonObject.of("requested_by", by).toBuffer();
+        return api.call(HttpMethod.POST, "/api/v1/alerts/" + ID + "/escalate", body, "Idempotency-Key", key)
+                .statusCode();
+    }
+
+    @Test
+    void retryWithTheSameKeyIsCarriedOutOnlyIfTheFirstAttemptHasFailed() throws Exception {
+        assertThat(escalate("one", "ann")).isEqualTo(503);
+        api.answerCommands(0, null);
+        assertThat(List.of(escalate("one", "ann"), escalate("one", "ann"))).containsOnly(200);
+        assertThat(api.commands).hasSize(1);
+
+        escalate("two", "ann");
+        escalate("one", "bob");
+        api.now = api.now.plus(Duration.ofMinutes(11));
+        escalate("one", "ann");
+        assertThat(api.commands).hasSize(4);
+    }
+
     @Test
     void resolveIsSentToTheOwnerAndReturnsTheAlert() throws Exception {
         api.answerCommands(0, null);
