@@ -408,8 +408,8 @@ final class AnswerRoutes {
 
     private void conflict(RoutingContext ctx, Link link, LinkState state, Answer answer, Responder by, String why) {
         if (state.use != null && state.use.answer().equals(answer.wire()) && !state.ackHasEnded()) {
-            // pressed twice
-            page(ctx, 200, Tone.PLAIN, why, state.alert);
+            // pressed twice, or sent again by a reload
+            show(ctx, link, state);
             return;
         }
         answers.refuse(answer, link.alertId(), why, by);

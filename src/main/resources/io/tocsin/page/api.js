@@ -2,7 +2,7 @@
  * HTTP client of the API, and the login session. Every failure is an {@link ApiError}.
  * @module
  */
-import { requestRender } from './render.js';
+import { renderWith, requestRender } from './render.js';
 import { syncServerClock } from './server-clock.js';
 
 const TIMEOUT_MS = 20_000;
@@ -21,6 +21,9 @@ class ApiError extends Error {
 
 /** The current session: `{user, role, accounts, csrf, matchers}`; null until it is loaded. */
 export let session = null;
+
+/** The user for whom the page was loaded, also if that session has ended. */
+let lastUser = null;
 
 const ROLES = ['viewer', 'responder', 'admin'];
 
@@ -50,7 +53,10 @@ export function loginRequired() {
 /** Loads the session. A server without accounts gives everyone the admin role. */
 export async function loadSession() {
   try {
-    session = await get('/api/v1/session');
+    const loaded = await get('/api/v1/session');
+    if (lastUser && loaded.user && loaded.user !== lastUser) await startAfresh();
+    lastUser ??= loaded.user;
+    session = loaded;
     if (session.matchers) scope = await import('./account-scope.js').catch(() => null);
   } catch (e) {
     if (e.status === 404) {
@@ -62,6 +68,14 @@ export async function loadSession() {
     }
   }
   requestRender();
+}
+
+/** Loads the page again, so that no draft, selection or response of one user stays for the next. It never returns. */
+function startAfresh() {
+  renderWith(() => {});
+  document.body.replaceChildren();
+  location.reload();
+  return new Promise(() => {});
 }
 
 /** Logs in; throws an {@link ApiError} if the credentials are wrong. */
@@ -80,23 +94,40 @@ export function beforeLogOut(finish) {
 /** Logs out. */
 export async function logOut() {
   await finishBeforeLogOut();
-  await send('DELETE', '/api/v1/session');
-  session = { user: null, role: null, accounts: true, csrf: null };
-  requestRender();
+  await send('DELETE', '/api/v1/session').catch((error) => {
+    // a session that had already ended is no failure
+    if (error.status !== 401) throw error;
+  });
+  await startAfresh();
 }
 
 /** Sends a GET request and returns the JSON body. */
 export function get(path, timeoutMs = TIMEOUT_MS) {
-  return send('GET', path, undefined, false, timeoutMs);
+  return send('GET', path, undefined, { timeoutMs });
 }
 
-/** Sends a POST request, which completes even if the page is closed meanwhile. */
-export function post(path, body) {
-  return send('POST', path, body);
+/** @type {Map<string, string>} the idempotency key of each POST request that may have taken effect without a reply, by path and body */
+const inDoubt = new Map();
+
+/** Sends a POST request, which completes even if the page is closed meanwhile. To send it again after a lost reply has no second effect. */
+export async function post(path, body) {
+  const request = JSON.stringify([path, body]);
+  const key = inDoubt.get(request) ?? crypto.getRandomValues(new Uint32Array(4)).join('-');
+  inDoubt.set(request, key);
+  try {
+    const reply = await send('POST', path, body, { headers: { 'Idempotency-Key': key } });
+    inDoubt.delete(request);
+    return reply;
+  } catch (error) {
+    if (error.status >= 400 && error.status < 500) inDoubt.delete(request);
+    throw error;
+  }
 }
 
 /** Sends a DELETE request and returns the JSON body. */
 export function del(path) {
+  // it may end what such a request has created, which can then be created anew
+  inDoubt.clear();
   return send('DELETE', path);
 }
 
@@ -105,9 +136,9 @@ export function relative(path) {
   return path.slice(1);
 }
 
-async function send(method, path, body, repeated = false, timeoutMs = TIMEOUT_MS) {
+async function send(method, path, body, { repeated = false, timeoutMs = TIMEOUT_MS, headers: own = {} } = {}) {
   const sentIn = session;
-  const headers = { Accept: 'application/json' };
+  const headers = { Accept: 'application/json', ...own };
   if (body !== undefined) headers['Content-Type'] = 'application/json';
   if (method !== 'GET' && sentIn?.csrf) headers['X-CSRF-Token'] = sentIn.csrf;
   let response;
@@ -137,7 +168,7 @@ async function send(method, path, body, repeated = false, timeoutMs = TIMEOUT_MS
   if (response.status === 403 && method !== 'GET' && sentIn?.csrf && !repeated) {
     // a log-in in another tab has replaced the session, and with it the token
     await loadSession().catch(() => {});
-    if (session.user === sentIn.user && session.csrf !== sentIn.csrf) return send(method, path, body, true);
+    if (session.user === sentIn.user && session.csrf !== sentIn.csrf) return send(method, path, body, { repeated: true, headers: own });
   }
   throw new ApiError(response.status, errorMessage(text) ?? `the server returned HTTP ${response.status}`);
 }

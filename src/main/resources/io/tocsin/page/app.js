@@ -14,6 +14,7 @@ import { evictUnused } from './query-cache.js';
 import { renderWith, requestRender } from './render.js';
 import { listLink, onNavigate, route } from './router.js';
 import { listenForShortcuts } from './shortcuts.js';
+import './tap-guard.js';
 
 const checks = onDemand(() => import('./nodes/checks-view.js'));
 const cluster = onDemand(() => import('./nodes/cluster-view.js'));

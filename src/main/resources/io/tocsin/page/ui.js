@@ -40,6 +40,16 @@ export function dialogButtons(text) {
 }
 
 /**
+ * Asks before an action that cannot be undone.
+ * @param {string} question
+ * @param {string} about what it affects
+ * @param {string} verb of the button that agrees
+ */
+export async function confirmed(question, about, verb) {
+  return await showDialog(question, html`<p dir="auto">${about}</p>${dialogButtons(verb)}`) !== null;
+}
+
+/**
  * A drop-down whose choice goes into the URL.
  * @param {string} name of the query value
  * @param {string} label

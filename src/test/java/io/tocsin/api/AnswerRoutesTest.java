@@ -317,6 +317,7 @@ class AnswerRoutesTest {
         assertThat(api.get(link).bodyAsString())
                 .contains("Withdraw acknowledgement")
                 .doesNotContain("Silence 2 h");
+        assertPage(answer(link, "ack"), 200, "This link was used", "Withdraw acknowledgement");
 
         assertPage(answer(link, "ack&for=soon"), 400, "is not a duration");
         assertPage(answer(link, "ack&for=0s"), 400, "more than 0s");

@@ -108,6 +108,10 @@ public final class FakeAppliance implements AutoCloseable {
                 HttpRoute.get("/api/v1/alerts/:id", Access.VIEWER, ctx -> found(ctx, alerts.get(ctx.pathParam("id")))),
                 HttpRoute.post("/api/v1/alerts/:id/ack", Access.RESPONDER, ctx -> change(ctx, acknowledgement(ctx))),
                 HttpRoute.post("/api/v1/alerts/:id/resolve", Access.RESPONDER, this::resolve),
+                HttpRoute.post("/api/v1/alerts/:id/notes", Access.RESPONDER, ctx -> {
+                    commands.add(ctx.request().path() + " " + RequestBody.of(ctx));
+                    Responses.json(ctx, 200, JsonObject.of("id", "n1"));
+                }),
                 HttpRoute.post("/api/v1/bulk/ack", Access.RESPONDER, ctx -> changeAll(ctx, acknowledgement(ctx), null)),
                 HttpRoute.post(
                         "/api/v1/bulk/resolve",

@@ -38,11 +38,12 @@ import java.util.stream.Collectors;
 
 /**
  * The small page on which a person answers a notification: the alert, the output of a failed job, buttons, and the runbook. It
- * loads nothing, and its script only converts times to the browser's zone. Texts of alerts stay text.
+ * loads nothing, and works without its script, which converts times to the browser's zone and guards against a second tap.
+ * Texts of alerts stay text.
  */
 public final class AnswerPage {
     private static final String STYLE = resource("answer.css");
-    private static final String SCRIPT = resource("answer.js");
+    private static final String SCRIPT = resource("answer.js") + resource("/io/tocsin/page/tap-guard.js");
 
     /** Allows the page its own style, script and form, nothing else. */
     public static final String POLICY = "default-src 'none'; style-src " + hash(STYLE) + "; script-src " + hash(SCRIPT)
@@ -363,7 +364,9 @@ public final class AnswerPage {
         }
         html.append("<form method=\"post\" action=\"?\">\n");
         for (Answer choice : choices) {
-            html.append("<button class=\"")
+            boolean asks = choice == Answer.RESOLVE;
+            html.append(asks ? "<details><summary>Resolve…</summary><p>Is the problem over?</p>\n" : "")
+                    .append("<button class=\"")
                     .append(choice.wire())
                     .append(
                             choice == Answer.SILENCE && alert != null
@@ -374,7 +377,7 @@ public final class AnswerPage {
                     .append(choice.wire())
                     .append("\">")
                     .append(choice.button())
-                    .append("</button>\n");
+                    .append(asks ? "</button></details>\n" : "</button>\n");
         }
         html.append("</form>\n");
         if (choices.contains(Answer.UNACK)) {

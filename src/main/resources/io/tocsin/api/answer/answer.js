@@ -4,3 +4,5 @@ for (const time of document.querySelectorAll('time')) {
   const day = at.toDateString() === new Date().toDateString() ? {} : { day: 'numeric', month: 'short' };
   time.textContent = at.toLocaleString([], { ...day, hour: '2-digit', minute: '2-digit', timeZoneName: 'short' });
 }
+// A reload then asks for the present state, and does not send the last response again.
+history.replaceState(null, '', location.href);

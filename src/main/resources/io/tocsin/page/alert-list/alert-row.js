@@ -218,7 +218,7 @@ export function actionButtons(alert, primary = false, others = nothing) {
     return html`<div class="actions" role="status">
       <span class="muted">Acknowledging in
         <span aria-live="off">${Math.max(1, Math.ceil((state.sendAt - Date.now()) / 1000))}</span> s</span>
-      <button class="button primary" data-act="undo" @click=${() => undo(alert.id)}>Undo</button></div>`;
+      <button class="button primary" data-act="undo" data-expires @click=${() => undo(alert.id)}>Undo</button></div>`;
   }
   if (state.sending) return html`<div class="actions" role="status"><span class="muted">Sending…</span></div>`;
   return html`<div class="actions">

@@ -46,6 +46,8 @@ const selected = new Set();
 let anchor = null;
 /** @type {{action: object, done: number, failed: {alert_id: string, error: string}[], silences: object[], covers: object[], sending: boolean}|null} */
 let outcome = null;
+/** @type {?{action: object, form: FormData}} what was entered for an action that has failed, for the next try */
+let entered = null;
 
 /** Whether an open alert is selected. */
 export function hasSelection() {
@@ -119,6 +121,7 @@ async function act(name, ids) {
   const team = user && (name === 'ack' ? await teamOf(alerts, user) : {});
   if (!team) return;
   await send(name, alerts.map(({ id }) => id), { ...action.body(user, form.get('note')?.trim(), form.get('duration')), ...team });
+  entered = outcome.failed.some(({ alert_id: id }) => live.alerts.has(id)) ? { action, form } : null;
   // what is left to do stays selected
   selected.clear();
   outcome.failed.forEach(({ alert_id: id }) => selected.add(id));
@@ -129,15 +132,16 @@ function confirm(action, alerts, leftOut) {
   const counts = countAlerts(alerts);
   const nodes = [...new Set(alerts.map(({ node }) => node).filter(Boolean))];
   const others = counted(leftOut);
+  const before = entered?.action === action ? entered.form : null;
   return showDialog(`${title}?`, html`
     <p>${counted([...SEVERITIES, 'pending'].map((word) => [counts[word], word]))}${
     nodes.length ? ` on ${nodes.length > 1 ? pluralize(nodes.length, 'node') : nodes[0]}` : ''}. ${action.effect}</p>
     ${action === ACTIONS.ack ? groupNotes(alerts) : nothing}
     ${others ? html`<p>Left out: ${others}.</p>` : nothing}
     ${action.durations ? html`<div class="silence-form"><label class="field grow">Note
-        <input name="note" maxlength="4096" autocomplete="off" placeholder="optional"></label>
+        <input name="note" .value=${before?.get('note') ?? ''} maxlength="4096" autocomplete="off" placeholder="optional"></label>
       <label class="field">Duration<select name="duration">${action.durations.map(([value, text]) => html`
-        <option value=${value} ?selected=${value === action.duration}>${text}</option>`)}</select></label></div>` : nothing}
+        <option value=${value} ?selected=${value === (before?.get('duration') ?? action.duration)}>${text}</option>`)}</select></label></div>` : nothing}
     ${dialogButtons(title)}`);
 }
 

@@ -6,11 +6,12 @@
  */
 import { beforeLogOut, loginRequired, mayChange, post, session } from '../api.js';
 import { confirmCovered } from './alert-group.js';
+import { headline } from './alert-text.js';
 import { formatDuration } from '../format.js';
 import { applyAlert } from '../live-state.js';
-import { cachedGet } from '../query-cache.js';
+import { cachedGet, invalidate } from '../query-cache.js';
 import { requestRender } from '../render.js';
-import { ACK_DURATIONS } from '../ui.js';
+import { ACK_DURATIONS, confirmed } from '../ui.js';
 import { userName } from '../user-name.js';
 
 const UNDO_MS = 5_000;
@@ -121,9 +122,20 @@ export function undoLast() {
   if (last) undo(last);
 }
 
-/** Resolves an alert at once. The server rejects it while a fresh reading supports the alert. */
+/**
+ * Adds what was typed for an acknowledgement as a note, as the alert can no longer be acknowledged.
+ * @param {{id: string}} alert
+ * @param {string} message
+ */
+export async function addAsNote({ id }, message) {
+  const name = message && await userName();
+  if (name && !sending.has(id)) await send({ id, action: 'notes', user: name, body: { message, created_by: name } });
+}
+
+/** Resolves an alert if the user confirms that. The server rejects it while a fresh reading supports the alert. */
 export async function resolve(alert) {
-  if (!canResolve(alert)) return;
+  const question = alert.node ? `Resolve this alert of ${alert.node}?` : 'Resolve this alert?';
+  if (!canResolve(alert) || !await confirmed(question, headline(alert), 'Resolve')) return;
   const name = await userName();
   if (!name) return;
   undo(alert.id);
@@ -176,11 +188,14 @@ async function send(command, repeated = false) {
   errors.delete(id);
   requestRender();
   try {
-    const alert = await post(`/api/v1/alerts/${encodeURIComponent(id)}/${action}`, body);
+    const path = `/api/v1/alerts/${encodeURIComponent(id)}`;
+    const reply = await post(`${path}/${action}`, body);
     // such a reply has a team's acknowledgement as if it were the alert's; the live stream brings the alert itself
-    if (!alert.acknowledged_for) applyAlert(alert);
-    if (action === 'ack') notes.delete(id);
-    confirmCovered(alert);
+    if (action !== 'notes' && !reply.acknowledged_for) applyAlert(reply);
+    if (notes.get(id)?.message.trim() === (body.ack_message ?? body.message)) notes.delete(id);
+    // the message of an acknowledgement that comes after a colleague's becomes a note
+    invalidate(`${path}/notes`);
+    confirmCovered(reply);
   } catch (error) {
     // without accounts, a proxy has answered, and no log-in here follows
     if (error.status === 401 && session.accounts && !repeated) {

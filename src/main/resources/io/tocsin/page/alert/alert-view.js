@@ -4,7 +4,7 @@
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { ackDurations, acknowledge, canAcknowledge, canResolve, handsOff, notes, resolve } from './alert-actions.js';
+import { ackDurations, acknowledge, actionState, addAsNote, canAcknowledge, canResolve, handsOff, notes, resolve } from './alert-actions.js';
 import { consequencesOf, consequencesPanel } from './alert-consequences.js';
 import { escalateButton } from './alert-escalation.js';
 import { hasCause, isSilenced, startedAt } from '../alert-list/alert-filter.js';
@@ -165,14 +165,19 @@ function output({ context }) {
     <pre class="output">${context.output}</pre></section>` : nothing;
 }
 
-/** The form to acknowledge the alert with a note, or the buttons if it cannot be acknowledged now. */
+/**
+ * The form to acknowledge the alert with a note, or the buttons if it cannot be acknowledged now. If a colleague was faster, the form
+ * stays to add what was typed as a note.
+ */
 function actions(alert) {
+  const { message, duration } = noteFor(alert);
+  const { sendAt, sending } = actionState(alert);
+  const late = !canAcknowledge(alert);
   // while the user types, the field stays: without it, the next keys would be shortcuts
-  if (!canAcknowledge(alert) && document.activeElement.name !== 'message') {
+  if (late && (sendAt || sending || !message.trim()) && document.activeElement.name !== 'message') {
     return html`<div class="ack-form">${actionButtons(alert, true, html`${handBackButtons(alert)}${escalateButton(alert)}`)}</div>`;
   }
-  const covers = coverage(alert);
-  const { message, duration } = noteFor(alert);
+  const covers = late ? null : coverage(alert);
   const write = ({ target }) => {
     notes.set(alert.id, { ...noteFor(alert), [target.name]: target.value });
     // the form is reused for the next alert, whose note differs only from what was rendered
@@ -181,15 +186,17 @@ function actions(alert) {
   const submit = (event) => {
     event.preventDefault();
     document.activeElement.blur();
-    acknowledgeWithNote(alert);
+    if (late) addAsNote(alert, noteFor(alert).message.trim());
+    else acknowledgeWithNote(alert);
   };
   return html`<form class="ack-form" @input=${write} @submit=${submit}>
     <label class="field grow"><span class="visually-hidden">Note</span>
       <input name="message" .value=${message} maxlength="4096" autocomplete="off" placeholder="Note (optional)"></label>
-    <label class="select-field"><span class="visually-hidden">Duration of the acknowledgement</span>
+    ${late ? nothing : html`<label class="select-field"><span class="visually-hidden">Duration of the acknowledgement</span>
       <select name="duration">${ackDurations().map(([value, text]) => html`
-        <option value=${value} .selected=${value === duration}>${text}</option>`)}</select></label>
-    <div class="actions"><button class="button primary" data-act="ack">Acknowledge${covers ? ` ${covers.count}` : ''}</button>
+        <option value=${value} .selected=${value === duration}>${text}</option>`)}</select></label>`}
+    <div class="actions">${late ? html`<button class="button primary" data-act="late-note">Add note</button>`
+    : html`<button class="button primary" data-act="ack">Acknowledge${covers ? ` ${covers.count}` : ''}</button>`}
       ${handBackButtons(alert)}${escalateButton(alert)}
       ${canResolve(alert) ? html`<button class="button" type="button" data-act="resolve" @click=${() => resolve(alert)}>Resolve</button>` : nothing}</div>
   </form>${covers ? html`<p class="covers">${covers.text}</p>` : nothing}`;

@@ -10,6 +10,7 @@ import { ZONE, hourOfDay, readSpan, spanText, toField } from '../planned-time.js
 import { invalidate } from '../query-cache.js';
 import { requestRender } from '../render.js';
 import { serverNow } from '../server-clock.js';
+import { confirmed } from '../ui.js';
 import { userName } from '../user-name.js';
 
 /** The resource of rotas, overrides and swaps. */
@@ -207,9 +208,10 @@ function away(person, from, until) {
   });
 }
 
-/** Ends an absence, or cancels one that has not begun. */
-export function endAbsence({ id, person }) {
-  return run(async (name) => {
+/** Ends an absence, or cancels one that has not begun, if the user confirms that. */
+export async function endAbsence({ id, person, starts_at: from, ends_at: until }) {
+  if (!await confirmed('End this absence?', awayText(person, from, until), 'End absence')) return;
+  await run(async (name) => {
     await del(`${PATH}/absences/${encodeURIComponent(id)}?${new URLSearchParams({ ended_by: name })}`);
     return `The absence of ${person} has ended.`;
   });
@@ -231,9 +233,11 @@ function override(rota, person, from, until) {
   });
 }
 
-/** Ends an override, or both overrides of its swap. */
-export function end({ id, person }, wholeSwap) {
-  return run(async (name) => {
+/** Ends an override, or both overrides of its swap, if the user confirms that. */
+export async function end({ id, person, starts_at: from, ends_at: until }, wholeSwap) {
+  const [question, verb] = wholeSwap ? ['Undo this swap?', 'Undo swap'] : ['End this override?', 'End override'];
+  if (!await confirmed(question, onCallText(person, from, until), verb)) return;
+  await run(async (name) => {
     await del(`${PATH}/${wholeSwap ? 'swaps' : 'takeovers'}/${encodeURIComponent(id)}?${new URLSearchParams({ ended_by: name })}`);
     return wholeSwap ? 'The swap is undone.' : `The override of ${person} has ended.`;
   });

@@ -1,19 +1,23 @@
 /**
- * The form that pages a rota or a person, and what has become of the page that was last sent with it.
+ * The form that pages a rota or a person, and what has become of the user's pages.
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { canRespond, post } from '../api.js';
+import { canRespond, post, session } from '../api.js';
 import { capitalize } from '../format.js';
+import { live } from '../live-state.js';
 import { cachedGet } from '../query-cache.js';
 import { requestRender } from '../render.js';
 import { linkTo } from '../router.js';
-import { userName } from '../user-name.js';
+import { loadingText } from '../ui.js';
+import { savedName, userName } from '../user-name.js';
 
 /**
  * @typedef {{name: string, now?: {person: ?string}}} Target a rota, or without `now` a person
  * @typedef {{to: string, message: string, error: string}} Draft
- * @typedef {{alert_id: string, repeated: boolean, to: string, person: ?string, away: boolean, unreachable: ?string, degraded: boolean}} Sent
+ * @typedef {{alert_id: string, to: string, repeated?: boolean, person?: ?string, away?: boolean, unreachable?: ?string, degraded?: boolean}} Sent
+ *   all but the first two are known only from the reply to the form
+ * @typedef {{id: string, alert_type: string, since: string, labels?: Record<string, string>}} Alert
  * @typedef {{receiver: string, state: 'sent'|'waiting'|'failing', error: ?string}} Delivery
  * @typedef {{message: string, acknowledged_by: ?string, silenced_by: ?string, resolved_by: ?string, deliveries: Delivery[]}} Progress
  */
@@ -24,7 +28,7 @@ const REFRESH_MS = 1_500;
 
 /** @type {?Draft} null while the form is closed */
 let draft = null;
-/** @type {?Sent} */
+/** @type {?Sent} the page that was last sent with the form */
 let sent = null;
 let sending = false;
 
@@ -46,7 +50,7 @@ export function closePageForm() {
 }
 
 /**
- * The button or its form, and below it the last page.
+ * The button or its form, and below it the user's pages.
  * @param {Target[]} targets the rotas, and then the people
  * @returns {unknown} a template
  */
@@ -58,7 +62,19 @@ export function pagePanel(targets) {
     focus('.page-form textarea');
   };
   return html`${draft ? form(draft, targets) : html`<div><button class="button primary" data-act="open-page" @click=${open}>Page somebody…</button></div>`}
-    ${sent ? result(sent) : nothing}`;
+    ${ownPages().map(result)}`;
+}
+
+/**
+ * The page that was last sent here, and the user's other open ones, the newest first. These come from the server, so a reload keeps them.
+ * @returns {Sent[]}
+ */
+function ownPages() {
+  const me = /** @type {?{user: ?string}} */ (session)?.user ?? savedName();
+  const others = /** @type {Alert[]} */ ([...live.alerts.values()])
+    .filter(({ id, alert_type: type, labels }) => type === 'manual_page' && labels?.paged_by === me && id !== sent?.alert_id)
+    .sort((a, b) => Date.parse(b.since) - Date.parse(a.since));
+  return [...sent ? [sent] : [], ...others.map(({ id, labels }) => ({ alert_id: id, to: labels?.paged ?? '' }))];
 }
 
 /**
@@ -108,13 +124,14 @@ async function send(values) {
 
 /** @param {Sent} page */
 function result(page) {
+  const asked = cachedGet(`${PATH}/${encodeURIComponent(page.alert_id)}`, REFRESH_MS);
   /** @type {?Progress} */
-  const progress = cachedGet(`${PATH}/${encodeURIComponent(page.alert_id)}`, REFRESH_MS).data;
+  const progress = asked.data;
   const response = progress && responseText(progress);
-  return html`<section class="panel pad page-result" tabindex="-1" aria-labelledby="paged-title">
-    <h2 id="paged-title">Your page to ${page.to}${page.person && page.person !== page.to ? ` (${page.person})` : ''}</h2>
+  return html`<section class="panel pad page-result" tabindex="-1" aria-labelledby="paged-${page.alert_id}">
+    <h2 id="paged-${page.alert_id}">Your page to ${page.to}${page.person && page.person !== page.to ? ` (${page.person})` : ''}</h2>
     <p><bdi>${progress?.message}</bdi></p>
-    <div role="status"><p><strong>${response ?? 'Nobody has responded yet.'}</strong></p>
+    <div role="status"><p><strong>${response ?? (progress ? 'Nobody has responded yet.' : loadingText(asked))}</strong></p>
       ${response ? nothing : warnings(page, progress).map((text) => html`<p class="tone-crit">${text}</p>`)}
       ${page.repeated ? html`<p>You had sent this page already, so it was not sent again.</p>` : nothing}
       ${progress?.deliveries.map(({ receiver, state, error }) => html`<p class="muted">${

@@ -9,7 +9,7 @@ import { icon, toneClass } from '../icons.js';
 import { cachedGet, invalidate } from '../query-cache.js';
 import { requestRender } from '../render.js';
 import { serverNow } from '../server-clock.js';
-import { loadingText } from '../ui.js';
+import { confirmed, loadingText } from '../ui.js';
 
 const PATH = '/api/v1/push';
 const REFRESH_MS = 10_000;
@@ -49,7 +49,8 @@ function row(device) {
       <span class="small">${device.id === here?.id ? 'this device, ' : ''}since ${formatTime(device.created_at, serverNow())}</span>
       ${stateLine(device)}</span>
     ${canRespond() ? html`<button class="button" ?disabled=${busy} aria-label="Remove ${device.name}"
-      @click=${() => change(() => remove(device))}>Remove</button>` : nothing}</li>`;
+      @click=${async () => await confirmed('Remove this device?', `${device.name} gets no more notifications.`, 'Remove')
+        && change(() => remove(device))}>Remove</button>` : nothing}</li>`;
 }
 
 function stateLine({ state, state_since: since, problem }) {

@@ -12,7 +12,7 @@ import { cachedGet, replaceCached } from '../query-cache.js';
 import { requestRender } from '../render.js';
 import { navigate, onNavigate, route } from '../router.js';
 import { serverNow } from '../server-clock.js';
-import { loadingText } from '../ui.js';
+import { confirmed, loadingText } from '../ui.js';
 import { savedName } from '../user-name.js';
 
 const REFRESH_MS = 10_000;
@@ -105,7 +105,8 @@ function waysPanel(person, mayChange) {
       <p class="small">The first acknowledgement ends all of them. If the first contact method does not work, the others move up.</p>
       ${mayChange ? html`<div class="way-actions"><button class="button primary" data-act="save-ways" ?disabled=${draft !== shown}>Save</button>
         ${person.chosen ? html`<button class="button" type="button" data-act="reset-ways"
-          @click=${() => run('ways', person, () => del(`${pathOf(person.name)}/ways`), 'The configuration applies again')}>Use the configuration</button>`
+          @click=${async () => await confirmed('Use the configuration?', 'The contact methods and quiet hours that were saved here are deleted.', 'Delete')
+            && run('ways', person, () => del(`${pathOf(person.name)}/ways`), 'The configuration applies again')}>Use the configuration</button>`
     : html`<span class="small">${draft === shown ? 'Not saved yet' : 'As in the configuration'}</span>`}</div>` : nothing}
     </fieldset>${resultIn('ways')}</form>`;
 }
@@ -197,7 +198,8 @@ function phonePanel(person) {
     ${person.phone ? html`<div class="way-actions"><span class="grow"><b>${person.phone}</b>
       <span class="small">${person.phone_chosen ? 'confirmed' : 'from the configuration'}</span></span>
       ${person.phone_chosen ? html`<button class="button" data-act="remove-phone" ?disabled=${sending}
-        @click=${() => run('phone', person, () => del(path), 'The number is removed')}>Remove</button>` : nothing}</div>` : nothing}
+        @click=${async () => await confirmed('Remove this number?', `${person.phone} gets no more calls or SMS.`, 'Remove')
+          && run('phone', person, () => del(path), 'The number is removed')}>Remove</button>` : nothing}</div>` : nothing}
     <form class="way-actions" @submit=${send}>
       <label class="field wide">${person.phone ? 'Another number' : 'Number'}, with its country code
         <input name="phone" type="tel" autocomplete="tel" placeholder="+43 660 1234567" required></label>

@@ -125,7 +125,7 @@ export function silenceResult(key) {
   const result = results.get(key);
   if (!result) return nothing;
   return html`<p class="silence-result ${result.failed ? 'tone-crit' : ''}" role=${result.failed ? 'alert' : 'status'}>${result.text}
-    ${result.silence ? html`<button class="button text" data-act="unsilence" @click=${() => expire(key, result.silence.id)}>Undo</button>` : nothing}</p>`;
+    ${result.silence ? html`<button class="button text" data-act="unsilence" data-expires @click=${() => expire(key, result.silence.id)}>Undo</button>` : nothing}</p>`;
 }
 
 /**

@@ -112,6 +112,7 @@ class FleetPlanningCases extends FleetCases {
             assertThat(page.locator(".shift.override")).containsText("dora");
             assertThat(Browser.barriers(page, "label-content-name-mismatch")).isEmpty();
             page.locator("[data-act=end-takeover]").click();
+            page.locator("dialog .primary").click();
             assertThat(page.locator(".shift.override")).hasCount(0);
 
             page.locator("[data-act=open-swap]").click();
@@ -127,6 +128,7 @@ class FleetPlanningCases extends FleetCases {
                     .hasText("Bob is on call in db-oncall at 2026-12-28 09:00 CET, not ann; nothing was swapped");
             page.unroute("**/oncall/swaps");
             page.locator("[data-act=undo-swap]").last().click();
+            page.locator("dialog .primary").click();
             assertThat(page.locator(".oncall-result")).hasText("The swap is undone.");
             assertThat(fleet.get("/api/v1/oncall").getJsonArray("takeovers")).isEmpty();
         }

@@ -255,6 +255,7 @@ class PageAccountCases {
     private static void logOutOnAPhone(Page page) {
         page.locator(".menu-button").click();
         page.getByText("Log out").click();
+        assertThat(page.locator("[name=password]")).isVisible();
     }
 
     private static void testPushOfEve(String state) {

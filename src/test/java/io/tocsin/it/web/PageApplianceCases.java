@@ -138,6 +138,7 @@ class PageApplianceCases {
         assertThat(page.locator(".who-knows")).containsText("pagerduty was notified");
         assertThat(page.locator(".runbook h3")).containsText("A component is degraded or unhealthy");
         page.locator("[data-act=resolve]").click();
+        page.locator("dialog .primary").click();
         assertThat(page.locator(".error")).not().isEmpty();
         everyLinkThatLeavesTheProcessOpensWhatItPromises(id);
         assertThat(tab.complaints()).isEmpty();

@@ -56,6 +56,11 @@ class PageListCases {
         return row(id).locator("[data-act=" + act + "]");
     }
 
+    private void resolve(String id) {
+        button(id, "resolve").click();
+        page.locator("dialog .primary").click();
+    }
+
     private static JsonObject fresh(String id, String severity, String message) {
         return FakeIncidents.document(
                 Instant.now(), id, "orders", "n4", "queue_length", severity, message, 0, "queue is long");
@@ -224,12 +229,13 @@ class PageListCases {
         // by the clock of the page, the row of a resolved alert stays under the pointer for seconds only
         Browser.stopClock(page);
         tocsin.refuse("a fresh reading of 96.4 supports it");
-        button(MEMORY, "resolve").click();
+        resolve(MEMORY);
         assertThat(row(MEMORY).locator("[role=alert]")).containsText("A fresh reading of 96.4 supports it");
 
         tocsin.refuse(null);
-        button(MEMORY, "resolve").click();
+        resolve(MEMORY);
         assertThat(row(MEMORY)).containsText("resolved");
+        row(MEMORY).hover();
         page.mouse().move(5, 5);
         assertThat(row(MEMORY)).hasCount(0);
         assertThat(tocsin.commands()).hasSize(2).last().asString().endsWith("{\"resolved_by\":\"ann\"}");
@@ -238,7 +244,7 @@ class PageListCases {
     @Test
     void actionThatAProxyRejectsShowsAnErrorInTheRow() {
         page.route(Pattern.compile("/resolve$"), route -> route.fulfill(new Route.FulfillOptions().setStatus(401)));
-        button(MEMORY, "resolve").click();
+        resolve(MEMORY);
         assertThat(row(MEMORY).locator("[role=alert]")).containsText("The server returned HTTP 401");
     }
 

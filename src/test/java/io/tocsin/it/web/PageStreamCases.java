@@ -446,8 +446,9 @@ class PageStreamCases {
                 logIn(page, "bob");
                 assertThat(silent).containsText("by ann");
 
-                tocsin.accounts();
                 page.locator("[data-act=resolve]").last().click();
+                tocsin.accounts();
+                page.locator("dialog .primary").click();
                 logIn(page, "ann");
                 assertThat(memory).isVisible();
                 assertThat(tocsin.commands()).as("another user's are dropped").hasSize(2);

@@ -138,6 +138,8 @@ class PageTeamCases {
             page.locator("[data-act=add-absence]").click();
             assertThat(page.locator(".oncall-result")).containsText("ann is away from");
             page.locator("[data-act=end-absence]").click();
+            assertThat(page.locator("dialog")).containsText("ann is away from");
+            page.locator("dialog .primary").click();
             assertThat(page.locator(".oncall-result")).hasText("The absence of ann has ended.");
             assertThat(tab.complaints()).isEmpty();
         }

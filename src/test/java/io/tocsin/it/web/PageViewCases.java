@@ -2,6 +2,7 @@ package io.tocsin.it.web;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -473,8 +474,10 @@ public class PageViewCases {
             tab.page().keyboard().press("r");
             assertThat(note).hasValue("or");
             tab.page().keyboard().press("Enter");
+            await().until(() -> !own.commands().isEmpty());
             assertThat(note).hasCount(0);
-            assertThat(own.commands()).isEmpty();
+            assertThat(own.commands())
+                    .containsExactly("/api/v1/alerts/a1f09c3b77d2-3/notes {\"message\":\"or\",\"created_by\":\"ann\"}");
         }
     }
 
