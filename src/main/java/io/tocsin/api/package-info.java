@@ -26,6 +26,7 @@
  *   <li>{@link TlsOptions} sets up TLS, {@link ConnectionLimiter} limits open connections, and {@link TrustedProxies}
  *       finds the address of a client behind a proxy.
  *   <li>{@link SessionCookie} writes the session cookie.
+ *   <li>{@link RetriedCommands} answers a retry with the first reply.
  *   <li>{@link HttpReader} and {@link OidcReader} check the settings.
  * </ul>
  *
