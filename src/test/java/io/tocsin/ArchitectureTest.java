@@ -216,7 +216,7 @@ class ArchitectureTest {
     /** Package, with two dots if those inside it count | packages of Tocsin that it may use | libraries | reason. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            model            |                                        | javax.crypto.. com.google.re2j..        | the model is a library for other applications: no I/O, no clock, no logging
+            model            |                                        | javax.crypto.. com.google.re2j.. org.yaml.snakeyaml.reader | the model is a library for other applications: no I/O, no clock, no logging
             bus              | model                                  | io.vertx.core.. com.fasterxml.jackson.. | addresses and JSON are a library for other applications: no Drools, no SQL, no HTTP
             client           | model bus                              | io.vertx.core io.vertx.core.buffer io.vertx.core.http io.vertx.core.net javax.security.auth.x500 io.vertx.core.eventbus io.vertx.core.json io.vertx.core.spi.cluster io.vertx.spi.cluster.hazelcast com.hazelcast.. | it runs in other applications, also with Vert.x 4.5
             platform.clock   |                                        | io.vertx.core..                         | clock and timers are one argument, whatever they are for

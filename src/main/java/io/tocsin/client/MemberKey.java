@@ -1,6 +1,5 @@
 package io.tocsin.client;
 
-import io.tocsin.model.FileText;
 import io.tocsin.model.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -115,8 +114,10 @@ public final class MemberKey {
             throw new IOException(file + " is too large for a key" + ADVICE);
         }
         try {
-            return parse(file, FileText.decode(Files.readAllBytes(file)));
-        } catch (GeneralSecurityException | IllegalArgumentException | FileText.UnknownEncodingException damaged) {
+            // PEM is ASCII, which UTF-16 only pads with zeros; an application lacks the library that FileText needs
+            return parse(
+                    file, Files.readString(file, StandardCharsets.ISO_8859_1).replace("\0", ""));
+        } catch (GeneralSecurityException | IllegalArgumentException damaged) {
             throw new IOException(file + " is damaged, or is not an elliptic-curve key in PEM form" + ADVICE);
         }
     }
@@ -148,6 +149,9 @@ public final class MemberKey {
             } else if (kind.endsWith(PRIVATE_KEY)) {
                 keys.add(KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(bytes)));
             }
+        }
+        if (!text.contains(BEGIN) && !StandardCharsets.US_ASCII.newEncoder().canEncode(text)) {
+            throw new GeneralSecurityException("binary, such as DER");
         }
         if (keys.size() != 1) {
             throw new IOException(file

@@ -9,7 +9,6 @@ import io.tocsin.model.Sha256;
 import io.tocsin.platform.settings.YamlNode;
 import io.tocsin.platform.settings.YamlReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
@@ -73,18 +72,10 @@ final class HashedSecrets {
         } catch (IOException gone) {
             return "";
         }
-        StringBuilder all = new StringBuilder(decoded(content));
+        StringBuilder all = new StringBuilder(FileText.beginning(content));
         // the start reports the mistakes of the file when it reads it as the configuration
         addValues(YamlReader.read(edited.toString(), content, (place, path, what, hint) -> {}), all);
         return all.toString();
-    }
-
-    private static String decoded(byte[] content) {
-        try {
-            return FileText.decode(content);
-        } catch (FileText.UnknownEncodingException cutOrMixed) {
-            return new String(content, StandardCharsets.UTF_8);
-        }
     }
 
     private static void addValues(YamlNode node, StringBuilder all) {

@@ -1,48 +1,26 @@
 package io.tocsin.model;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.PushbackInputStream;
 import java.io.Reader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * Decodes files as editors and spreadsheets save them: UTF-8, with or without a byte order mark, or UTF-16 with one. The mark
- * is not part of the text.
+ * is not part of the text. Meant for Tocsin and its verticles: the client jar does not bring the library SnakeYAML that it needs.
  */
 public final class FileText {
     private static final char MARK = '\ufeff';
 
     private FileText() {}
-
-    /** An encoding, and how many bytes of a file mark it. */
-    private record Encoding(Charset charset, int mark) {
-        static Encoding of(byte[] begin, int length) {
-            if (begins(begin, length, 0xef, 0xbb, 0xbf)) {
-                return new Encoding(StandardCharsets.UTF_8, 3);
-            }
-            if (begins(begin, length, 0xff, 0xfe)) {
-                return new Encoding(StandardCharsets.UTF_16LE, 2);
-            }
-            if (begins(begin, length, 0xfe, 0xff)) {
-                return new Encoding(StandardCharsets.UTF_16BE, 2);
-            }
-            return new Encoding(StandardCharsets.UTF_8, 0);
-        }
-
-        private static boolean begins(byte[] begin, int length, int... mark) {
-            boolean begins = length >= mark.length;
-            for (int i = 0; i < mark.length && begins; i++) {
-                begins = (begin[i] & 0xff) == mark[i];
-            }
-            return begins;
-        }
-    }
 
     /** A file in another encoding; the message names the first byte that is not valid, and its line. */
     public static final class UnknownEncodingException extends CharacterCodingException {
@@ -52,10 +30,13 @@ public final class FileText {
         private final int column;
         private final int found;
 
-        private UnknownEncodingException(String before, int found) {
+        private UnknownEncodingException(byte[] bytes) {
+            ByteBuffer in = ByteBuffer.wrap(bytes);
+            charset(bytes).newDecoder().decode(in, CharBuffer.allocate(bytes.length), true);
+            String before = beginning(Arrays.copyOf(bytes, in.position()));
             this.line = (int) before.chars().filter(c -> c == '\n').count() + 1;
             this.column = before.codePointCount(before.lastIndexOf('\n') + 1, before.length()) + 1;
-            this.found = found;
+            this.found = in.get() & 0xff;
         }
 
         /** The line of the byte, from 1. */
@@ -85,31 +66,33 @@ public final class FileText {
      * @throws UnknownEncodingException if it has another encoding
      */
     public static String decode(byte[] bytes) throws UnknownEncodingException {
-        Encoding encoding = Encoding.of(bytes, bytes.length);
-        ByteBuffer in = ByteBuffer.wrap(bytes, encoding.mark, bytes.length - encoding.mark);
-        CharBuffer text = CharBuffer.allocate(bytes.length);
-        boolean invalid = encoding.charset.newDecoder().decode(in, text, true).isError();
-        text.flip();
-        if (invalid) {
-            throw new UnknownEncodingException(text.toString(), bytes[in.position()] & 0xff);
+        StringWriter text = new StringWriter(bytes.length);
+        try {
+            reader(new ByteArrayInputStream(bytes)).transferTo(text);
+        } catch (IOException invalid) {
+            throw new UnknownEncodingException(bytes);
         }
         return text.toString();
     }
 
-    /** The text of the first bytes of a file; a character that is cut off is replaced. */
+    /** The text of a file or of its first bytes, in which a character that is invalid or cut off is replaced. */
     public static String beginning(byte[] bytes) {
-        Encoding encoding = Encoding.of(bytes, bytes.length);
-        return new String(bytes, encoding.mark, bytes.length - encoding.mark, encoding.charset);
+        return new String(bytes, charset(bytes)).replaceFirst("^" + MARK, "");
     }
 
     /** Reads a large file; fails with a {@link CharacterCodingException} if it has another encoding. */
     public static Reader reader(InputStream file) throws IOException {
-        PushbackInputStream in = new PushbackInputStream(file, 3);
-        byte[] begin = new byte[3];
-        int length = in.readNBytes(begin, 0, begin.length);
-        Encoding encoding = Encoding.of(begin, length);
-        in.unread(begin, encoding.mark, length - encoding.mark);
-        return new InputStreamReader(in, encoding.charset.newDecoder());
+        return new UnicodeReader(file);
+    }
+
+    /** The encoding in which a file is read, so that an edit can keep it. */
+    public static Charset charset(byte[] bytes) {
+        try (UnicodeReader in = new UnicodeReader(new ByteArrayInputStream(bytes))) {
+            in.read(new char[0]);
+            return Charset.forName(in.getEncoding());
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
     }
 
     /**

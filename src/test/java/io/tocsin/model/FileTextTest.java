@@ -30,6 +30,15 @@ class FileTextTest {
     }
 
     @Test
+    void fileMayBeEmptyOrCutOff() throws IOException {
+        assertThat(FileText.decode(new byte[0])).isEmpty();
+        assertThat(FileText.beginning(new byte[0])).isEmpty();
+        byte[] cut = {(byte) 0xff, (byte) 0xfe, 'a', 0, 'b'};
+        assertThat(FileText.beginning(cut)).isEqualTo("a\ufffd");
+        assertThatThrownBy(() -> FileText.decode(cut)).hasMessage("not UTF-8 text: byte 0x62 in line 1");
+    }
+
+    @Test
     void otherEncodingIsNamedWithItsPlace() {
         byte[] bytes = "a\nbb\u00fc".getBytes(StandardCharsets.ISO_8859_1);
         assertThatThrownBy(() -> FileText.decode(bytes))

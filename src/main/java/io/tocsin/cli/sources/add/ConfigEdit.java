@@ -13,7 +13,6 @@ import io.tocsin.platform.files.FileOwner;
 import io.tocsin.platform.files.NewFile;
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -52,10 +51,7 @@ public final class ConfigEdit {
         this.source = source;
         this.former = former;
         this.loaded = loaded;
-        this.charset = Stream.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)
-                .filter(one -> new String(former, 0, Math.min(2, former.length), one).equals(MARK))
-                .findFirst()
-                .orElse(StandardCharsets.UTF_8);
+        this.charset = FileText.charset(former);
         this.mark = new String(former, charset).startsWith(MARK) ? MARK : "";
         reset();
     }
@@ -83,7 +79,7 @@ public final class ConfigEdit {
     void reset() {
         secrets.clear();
         inserted = new YamlEdit("");
-        edit(() -> yaml = new YamlEdit(new String(former, charset).substring(mark.length())));
+        edit(() -> yaml = new YamlEdit(FileText.beginning(former)));
     }
 
     /** See {@link YamlEdit#entries}. */
