@@ -121,8 +121,9 @@ public record OnCallSettings(
      * @param least the lowest severity that it is notified of; null for any
      */
     public record Contact(String receiver, Duration after, Duration every, Severity least) {
-        private static final Pattern WRITTEN =
-                Pattern.compile("(\\S+)(?:\\s+now|\\s+after\\s+(\\S+))?(?:\\s+every\\s+(\\S+))?(?:\\s+if\\s+(\\S+))?");
+        private static final Pattern WRITTEN = Pattern.compile(
+                "(\\S+)(?:\\s+now|\\s+after\\s+(\\S+))?(?:\\s+every\\s+(\\S+))?(?:\\s+if\\s+(\\S+))?",
+                Pattern.CASE_INSENSITIVE);
         private static final Duration LONGEST_WAIT = Duration.ofHours(1);
         private static final Duration SHORTEST_INTERVAL = Duration.ofMinutes(1);
         private static final Duration LONGEST_INTERVAL = Duration.ofHours(24);
@@ -158,7 +159,7 @@ public record OnCallSettings(
 
         private static Severity severity(String word) {
             return Stream.of(Severity.values())
-                    .filter(one -> one.wire().equals(word))
+                    .filter(one -> one.wire().equalsIgnoreCase(word))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("\"" + Text.cut(word, 100)
                             + "\" is not a severity; allowed: if critical, if warning, if info"));

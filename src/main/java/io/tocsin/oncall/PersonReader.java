@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
@@ -131,7 +132,7 @@ public final class PersonReader {
         String text = item instanceof YamlNode.Scalar one && one.text() != null ? one.text() : "";
         try {
             String name = Contact.parse(text, "").receiver();
-            return !way || WayKind.named(name).isPresent();
+            return !way || WayKind.named(name.toLowerCase(Locale.ROOT)).isPresent();
         } catch (IllegalArgumentException invalid) {
             return false;
         }

@@ -12,7 +12,8 @@
 #   otherwise  the default in words, if there is none or a reader computes it
 #   example    the value in the reference
 #   min, max   the range of a number or duration
-#   one_of     the allowed values
+#   one_of     the allowed values, which users may write in any letter case
+#   words      other words with a meaning in the value, such as none, for which the same holds
 #   pattern    a regular expression for the value, or for the names of a map
 #   invalid    the error for a value that type, one_of or pattern refuses, with {value}, {length}, {allowed} and {hint}
 #   required   what to write; follows "is missing; "
@@ -62,7 +63,7 @@ shared:
        ./tocsin help notifications#a-channel-for-each-team"}
     default: {list: or_one, example: "#alerts", about: "with allowed: the target of alerts with another value or none"}
     link:
-      {example: "https://tocsin.example.org", otherwise: http.link, about: "base URL of links; none: no links"}
+      {example: "https://tocsin.example.org", words: [none], otherwise: http.link, about: "base URL of links; none: no links"}
     title:
       {type: template, example: "[prod] {{title}}", about: "a template, see ./tocsin help notifications#change-the-wording"}
     text: {type: template, example: "{{message}} in {{cluster}}", about: a template}
@@ -107,7 +108,7 @@ configuration:
       host: {default: 127.0.0.1, about: address to bind}
       port: {type: number, default: 8626, min: 0, max: 65535, about: 0 for any free port}
       link:
-        {example: "https://tocsin.example.org", otherwise: the address of host and port, skippable: true, reload: true,
+        {example: "https://tocsin.example.org", words: [none], otherwise: the address of host and port, skippable: true, reload: true,
          about: "where people open Tocsin, the base URL of the links in all notifications; none: no links"}
       allow_anonymous:
         {type: flag, default: false, about: "true: bind an address that other hosts reach although there are no accounts"}
@@ -265,10 +266,10 @@ configuration:
     reload: true
     keys:
       https:
-        {secret: true, example: "http://user:password@proxy.example.org:3128",
+        {secret: true, words: [none], example: "http://user:password@proxy.example.org:3128",
          about: "for https:// addresses; none: connect directly"}
       http:
-        {secret: true, example: "http://proxy.example.org:3128", about: "for http:// addresses; none: connect directly"}
+        {secret: true, words: [none], example: "http://proxy.example.org:3128", about: "for http:// addresses; none: connect directly"}
       no_proxy:
         {list: true, example: [localhost, .example.org, 10.0.0.0/8], about: 'reached directly: names with their subdomains,
          addresses, networks, each with :port if it is for one port; or "*"'}
@@ -375,7 +376,7 @@ configuration:
           grace: {example: 1h, otherwise: "1h, or the interval if that is shorter", about: how late it may be}
           node: {example: db1, about: node of its alert}
           cluster: {example: default, about: monitored cluster}
-          severity: {example: warning, otherwise: warning, about: "of its alert: info, warning or critical"}
+          severity: {example: warning, words: [info, warning, critical], otherwise: warning, about: "of its alert: info, warning or critical"}
           labels:
             {type: map, example: {team: db}, pattern: '[a-zA-Z_]\w*', about: "of its alerts and its node, see ./tocsin help guides/labels",
              invalid: "is not a label name; allowed: letters, digits and _"}
@@ -509,7 +510,7 @@ configuration:
         {one_of: [info, warning, critical], default: critical, about: "the lowest severity that calls, unless a
          contact method has \"if SEVERITY\""}
       quiet_hours:
-        {default: "22:00-07:00", about: "warnings wait then, by the clock of each person, unless it is none;
+        {default: "22:00-07:00", words: [none], about: "warnings wait then, by the clock of each person, unless it is none;
          not those about monitoring that has stopped, or without a known severity"}
       ack_for:
         {type: duration, min: 1m, max: 30d, example: 4h, otherwise: no limit, about: "how long an acknowledgement lasts unless it names a
@@ -527,9 +528,9 @@ configuration:
              5m, 1h at most"}
           phone: {type: phone, example: "+43 660 1234567", about: for sms and call}
           ways:
-            {list: or_one, example: [push, sms after 2m, call after 5m every 10m], otherwise: "push, sms after 2m, call after 5m",
+            {words: [push, sms, call], list: or_one, example: [push, sms after 2m, call after 5m every 10m], otherwise: "push, sms after 2m, call after 5m",
              about: "the contact methods, each until an acknowledgement; \"if critical\" or \"if warning\" at the end of one leaves out lesser alerts"}
-          quiet_hours: {example: "22:00-07:00", otherwise: oncall.quiet_hours, about: "warnings wait then; or none"}
+          quiet_hours: {example: "22:00-07:00", words: [none], otherwise: oncall.quiet_hours, about: "warnings wait then; or none"}
           time_zone: {type: zone, example: Asia/Tokyo, otherwise: "oncall.zone if set, else time_zone", about: of hours and messages}
       rotas:
         about: Rotas, by the names that rules use.

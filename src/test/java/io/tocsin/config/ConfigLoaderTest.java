@@ -25,7 +25,9 @@ import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -594,6 +596,38 @@ class ConfigLoaderTest {
 
     private Path write(String yaml) throws IOException {
         return Files.writeString(folder.resolve("tocsin.yaml"), yaml);
+    }
+
+    @Test
+    void closedWordsAreReadInAnyLetterCase() throws Exception {
+        String yaml = """
+                http: {link: <none>}
+                proxy: {https: <none>}
+                watchdog: {url: 'https://hc.example.org/x', needs_delivery: <false>}
+                collect:
+                  checkins: {backup: {every: 1d, severity: <critical>, labels: {owner: None}}}
+                  scrape: {node: {targets: [a], scheme: <https>}}
+                receivers:
+                  team: {type: <slack>, url: 'https://hooks.slack.com/services/x', alerts: <critical>}
+                  Info: {type: <webhook>, preset: <ntfy>, url: 'https://ntfy.example.org/x'}
+                oncall:
+                  quiet_hours: <none>
+                  people: {ann: {receivers: [Info <after> 5m <if> <critical>], ways: [<push>]}}
+                """;
+        Pattern word = Pattern.compile("<(\\w+)>");
+        Settings clean = load(write(word.matcher(yaml).replaceAll("$1")), Map.of(), Map.of())
+                .settings();
+        String capitals = word.matcher(yaml).replaceAll(found -> found.group(1).toUpperCase(Locale.ROOT));
+        Settings typed = load(write(capitals), Map.of(), Map.of()).settings();
+
+        assertThat(typed.proxies()).isEqualTo(clean.proxies());
+        assertThat(typed.watchdog()).isEqualTo(clean.watchdog());
+        assertThat(typed.receivers()).hasToString(clean.receivers().toString());
+        assertThat(typed.onCall().people()).isEqualTo(clean.onCall().people());
+        assertThat(typed.onCall().defaultRoutes()).isEqualTo(clean.onCall().defaultRoutes());
+        assertThat(typed.sources().scrape()).isEqualTo(clean.sources().scrape());
+        assertThat(typed.sources().checkIns()).isEqualTo(clean.sources().checkIns());
+        assertThat(typed.sources().checkIns().get("backup").labels()).containsEntry("owner", "None");
     }
 
     @Test

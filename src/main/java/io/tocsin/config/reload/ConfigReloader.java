@@ -3,7 +3,6 @@ package io.tocsin.config.reload;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.LogFamily;
-import io.tocsin.config.ConfigDifference;
 import io.tocsin.config.ConfigOrigin;
 import io.tocsin.config.ConfigProblem;
 import io.tocsin.config.ConfigProblems;
@@ -57,9 +56,11 @@ final class ConfigReloader extends Reloader {
      * @param valid null if there are problems
      */
     record Read(ConfigOrigin.Reloaded valid, List<ConfigProblem> problems) {
-        /** Whether the file has no keys any more, as while it is being written. */
+        /** Whether the file has no keys any more, as while it is being written. Users are told to remove {@code defaults}. */
         private boolean isEmptied() {
-            return valid.emptied() && valid.differences().stream().anyMatch(ConfigDifference::removes);
+            return valid.emptied()
+                    && valid.differences().stream()
+                            .anyMatch(one -> one.removes() && !one.key().equals("defaults"));
         }
 
         private boolean changes() {

@@ -70,6 +70,11 @@ public final class ConfigSection implements AutoCloseable {
         return keys.values();
     }
 
+    /** The values that the key {@code type} of this entry can have. */
+    Set<String> kinds() {
+        return declaration.kinds().keySet();
+    }
+
     /** Adds the keys of a kind of entry, such as those of the receivers of a type. */
     public void ofKind(String kind) {
         keys.putAll(declaration.kinds().get(kind).keys());
@@ -363,9 +368,21 @@ public final class ConfigSection implements AutoCloseable {
             if (!used.contains(key) && (isSet(key) || !excluded)) {
                 Set<String> known = new LinkedHashSet<>(excluded ? List.of() : declared);
                 known.addAll(used);
-                report.problem(entry.key(), full(key), "unknown key" + DidYouMean.hint(key, known));
+                report.problem(entry.key(), full(key), "unknown key" + hint(key, entry, known));
             }
         });
+    }
+
+    /** The manual names keys with dots, as {@code --set} takes them, but in a file each part is a level. */
+    private static String hint(String key, YamlNode.Entry entry, Set<String> known) {
+        String[] parts = key.split("\\.");
+        if (parts.length < 2 || !known.contains(parts[0]) || entry.key().inline()) {
+            return DidYouMean.hint(key, known);
+        }
+        // any other value may be a secret
+        String value = entry.value().plain() instanceof Boolean flag ? flag.toString() : "…";
+        return "; a dot stands for a level, so indent " + parts[1] + " below " + parts[0] + ", or write "
+                + Text.cut(String.join(": {", parts) + ": " + value + "}".repeat(parts.length - 1), 200);
     }
 
     /** The declaration of a key. */

@@ -11,6 +11,7 @@ import static io.tocsin.platform.settings.Key.Attribute.PATTERN;
 import static io.tocsin.platform.settings.Key.Attribute.REQUIRED;
 import static io.tocsin.platform.settings.Key.Attribute.SECRET;
 import static io.tocsin.platform.settings.Key.Attribute.SYNONYM;
+import static io.tocsin.platform.settings.Key.Attribute.WORDS;
 
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.FileText;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -77,7 +79,7 @@ final class ValueReader {
         if (key.has(REQUIRED) && !key.has(DEFAULT) && !section.isSet(name)) {
             return refuse("is missing; " + key.get(REQUIRED));
         }
-        String text = line();
+        String text = spelled(line());
         Object value = text == null ? null : checked(text);
         if (value == null && key.has(DEFAULT)) {
             text = key.get(DEFAULT);
@@ -87,6 +89,21 @@ final class ValueReader {
                 name,
                 type == ValueType.DATABASE ? HIDDEN : value instanceof Duration time ? Text.duration(time) : text);
         return value;
+    }
+
+    /** A text whose closed words are in their declared letter case: {@code slack} for {@code SLACK}; null for null. */
+    private String spelled(String text) {
+        List<String> words = new ArrayList<>(type == ValueType.FLAG ? List.of("true", "false") : key.choices());
+        words.addAll(key.list(WORDS));
+        words.addAll(key.name().equals("type") ? section.kinds() : Set.of());
+        return text == null || words.isEmpty()
+                ? text
+                : Stream.of(text.split(" "))
+                        .map(found -> words.stream()
+                                .filter(found::equalsIgnoreCase)
+                                .findFirst()
+                                .orElse(found))
+                        .collect(Collectors.joining(" "));
     }
 
     /** Null, after reporting why, if the text is not allowed. */
@@ -148,7 +165,11 @@ final class ValueReader {
         if (key.has(DISTINCT)) {
             section.checkDistinct(name, texts);
         }
-        return texts.stream().map(this::checked).filter(Objects::nonNull).toList();
+        return texts.stream()
+                .map(this::spelled)
+                .map(this::checked)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** A list, or one word in its place; outside the file one text with commas. */
@@ -255,7 +276,7 @@ final class ValueReader {
         }
         String text;
         if (name.equals(key.name())) {
-            text = raw();
+            text = spelled(raw());
             section.show(name, HIDDEN);
         } else {
             text = secretInFile(fileName());

@@ -28,10 +28,10 @@ keys:
         {pattern: 'MG[0-9a-fA-F]{32}', example: MG00000000000000000000000000000000, about: "sends the SMS, and chooses their sender
          unless sms_from is set", invalid: "is no SID of a messaging service; write MG and 32 hexadecimal digits"}
       link:
-        {example: "https://tocsin.example.org", otherwise: http.link, about: "where phones reach Tocsin; none: an SMS has
+        {example: "https://tocsin.example.org", words: [none], otherwise: http.link, about: "where phones reach Tocsin; none: an SMS has
          no link"}
       callback_url:
-        {example: "https://hooks.example.org", otherwise: link, about: "where the provider reaches Tocsin; none: keys and replies do
+        {example: "https://hooks.example.org", words: [none], otherwise: link, about: "where the provider reaches Tocsin; none: keys and replies do
          not work"}
       calls_per_hour:
         {type: number, default: 6, min: 1, max: 200, example: 10, about: "to one person; beyond it, only critical alerts call"}

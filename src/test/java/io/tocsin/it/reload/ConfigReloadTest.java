@@ -138,6 +138,14 @@ class ConfigReloadTest extends ConfigReloadFixture {
     }
 
     @Test
+    void fileThatLosesItsOnlyKeyDefaultsIsNotEmptied() {
+        tocsin.config("# ours\ndefaults: 4\n").start();
+        assertThat(save("# ours\n", "taken").encode()).contains("defaults");
+        save("time_zone: Europe/Vienna\n", "taken");
+        assertThat(save("# ours\n", "refused").encode()).contains("the file is empty");
+    }
+
+    @Test
     void mistakeLeavesTheFormerConfigurationAndSourcesComeAndGo() throws Exception {
         Path secret = Files.writeString(folder.resolve("url"), server + "/one");
         String receivers = "receivers: {ops: {"
