@@ -49,6 +49,7 @@ public final class RuleSession implements AutoCloseable {
     private final SessionRemoval removal;
     private final SessionRouting routing;
     private final NodeUpdates nodeUpdates;
+    private final RowSpellings spellings;
 
     private Set<String> quarantined = Set.of();
     private RuleSet rules;
@@ -75,6 +76,7 @@ public final class RuleSession implements AutoCloseable {
         this.removal = new SessionRemoval(this, facts);
         this.routing = new SessionRouting(this, facts, alerts, routeRows);
         this.nodeUpdates = new NodeUpdates(facts, alerts);
+        this.spellings = new RowSpellings(view, alerts);
         quarantined = rules.graph().withDependents(excluded);
         open(now);
         facts.sources().labels().use(rules.routes());
@@ -114,6 +116,11 @@ public final class RuleSession implements AutoCloseable {
     /** What keeps the labels and silences of nodes up to date. */
     public NodeUpdates nodeUpdates() {
         return nodeUpdates;
+    }
+
+    /** What finds the rows of tables whose names are in the wrong letter case. */
+    public RowSpellings spellings() {
+        return spellings;
     }
 
     Instant now() {
@@ -162,6 +169,7 @@ public final class RuleSession implements AutoCloseable {
                 facts.refused(reading);
                 return PutResult.FULL;
             }
+            spellings.see(reading);
             facts.continueFormer(reading);
             if (facts.isHistory(reading, clock.getCurrentTime())) {
                 facts.restore(reading, now());
@@ -264,6 +272,7 @@ public final class RuleSession implements AutoCloseable {
         if (alert.firedAt() != null) {
             countFiring(alert.key(), alert.node(), alert.firedAt());
         }
+        spellings.see(alert);
         conclusions.changes().put(alert);
         conclusions.pages().put(alert);
         routeRows.apply(alert, clock.getCurrentTime());

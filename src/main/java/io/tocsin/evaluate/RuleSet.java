@@ -31,6 +31,7 @@ import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.tables.LimitDrl;
 import io.tocsin.evaluate.tables.LimitGroup;
 import io.tocsin.evaluate.tables.RouteFiles;
+import io.tocsin.evaluate.tables.RowNames;
 import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.NamedMetrics;
 import io.tocsin.model.PageAlert;
@@ -108,6 +109,7 @@ public final class RuleSet implements AutoCloseable {
 
     private final RouteTable routes;
     private final ExceptionTable exceptions;
+    private final RowNames rowNames;
 
     private final List<RuleProblem> reviewProblems;
     private final Set<Class<?>> factTypes;
@@ -161,6 +163,7 @@ public final class RuleSet implements AutoCloseable {
         this.drafts = drafts;
         this.routes = files.routes();
         this.exceptions = files.exceptions();
+        this.rowNames = files.rowNames();
         this.closed = new AtomicBoolean();
         this.drlFiles = files.drlFiles();
         this.graph = files.graph();
@@ -207,6 +210,7 @@ public final class RuleSet implements AutoCloseable {
         this.drafts = other.drafts;
         this.routes = routes;
         this.exceptions = exceptions;
+        this.rowNames = other.rowNames;
         this.closed = other.closed;
         this.drlFiles = other.drlFiles;
         this.graph = other.graph;
@@ -571,6 +575,10 @@ public final class RuleSet implements AutoCloseable {
     RuleRef ref(Match match) {
         String name = match.getRule().getName();
         return limits.isEmpty() ? ref(name) : LimitGroup.rule(match).orElseGet(() -> ref(name));
+    }
+
+    RowNames rowNames() {
+        return rowNames;
     }
 
     /** The metrics that the rules read. */

@@ -305,7 +305,25 @@ public final class ClusterMonitor implements AutoCloseable {
 
     /** Runs a valid command, after every deadline that was due before it. */
     public CommandResult execute(Command command, Instant at) {
-        return commands.run(command, at);
+        CommandResult result = commands.run(command, at);
+        // a cluster whose alerts are all posted has no readings, with which the others report it
+        settleSpellings();
+        return result;
+    }
+
+    /**
+     * Warns from now on of names in tables that differ from those of this cluster only in letter case. A simulation does not call
+     * it, as its names are made up.
+     */
+    public void checkSpellings() {
+        parts.telemetryFindings.checkSpellings();
+        settleSpellings();
+    }
+
+    private void settleSpellings() {
+        if (parts.telemetryFindings.updateSpellings()) {
+            settleLoop.settle(Cause.READING, now);
+        }
     }
 
     /** The waiting teams of a cause, by their receivers and rotas, if Tocsin cannot tell for which a person responds; else empty. */

@@ -82,6 +82,7 @@ final class MonitorReload {
         } catch (RuntimeException | StackOverflowError thrown) {
             parts.settleLoop.quarantine(RuleFault.of(thrown));
         }
+        parts.telemetryFindings.updateSpellings();
         beforeAlertsChange.run();
         parts.settleLoop.settle(Cause.RULES, now);
         for (AlertKey key : unconfirmed) {

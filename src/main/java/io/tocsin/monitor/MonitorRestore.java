@@ -110,6 +110,9 @@ final class MonitorRestore {
                 long until = now.plus(settings.session().defaultTtl()).toEpochMilli();
                 session.windowLimits()
                         .report(life.alert().subject(), life.alert().message(), until);
+            } else if (life.alert().alertType().equals(InternalFindings.ROW_SPELLING)) {
+                session.spellings().restore(InternalFindings.spellings(life.alert()));
+                evidence.assume(InternalFindings.misspelled(life.alert()));
             } else if (InternalFindings.isReported(life.alert())) {
                 evidence.restoreReported(life.alert(), now);
             }

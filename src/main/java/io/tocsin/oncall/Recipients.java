@@ -338,6 +338,18 @@ public final class Recipients {
         return receivers.contains(name) || alike.containsKey(name) || isOnCall(name);
     }
 
+    /** The known name that differs from an unknown one only in letter case. */
+    public Optional<String> inOtherCase(String name) {
+        return Stream.of(
+                        receivers.stream(),
+                        alike.keySet().stream(),
+                        settings.people().keySet().stream(),
+                        schedules.keySet().stream().flatMap(rota -> Stream.of(rota, rota + NEXT)))
+                .flatMap(names -> names)
+                .filter(name::equalsIgnoreCase)
+                .min(String::compareTo);
+    }
+
     /** Whether a name is that of a rota or person, and of no receiver. */
     public boolean isOnCall(String name) {
         return !receivers.contains(name)

@@ -376,7 +376,7 @@ public final class CheckCommand extends Subcommand {
                     checked.references(),
                     loaded == null ? null : loaded.settings().sources().exporters()));
             if (loaded != null) {
-                all.addAll(NodeCheck.found(checked.references(), loaded.settings()));
+                all.addAll(NodeCheck.found(texts, loaded.settings()));
                 all.addAll(ProbeExceptionCheck.found(texts, loaded.settings().probes()));
             }
             all.stream()

@@ -2,6 +2,7 @@ package io.tocsin.config.reload;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.routes.RouteRow;
+import io.tocsin.model.DidYouMean;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.simulate.CriticalRouting;
@@ -118,7 +119,8 @@ public record ReloadDecision(Set<Part> heldBack, Objection objection, List<Strin
         after.rows().unknownSince(before.rows()).forEach((name, row) -> unknown.put(name, row.rule()));
         List<String> all = unknown.entrySet().stream()
                 .map(one -> Text.clean(one.getValue().place() + " names " + one.getKey()
-                        + ", which is not a receiver, rota or person; nothing is sent there"))
+                        + ", which is not a receiver, rota or person; nothing is sent there"
+                        + DidYouMean.question(after.receivers.recipients().inOtherCase(one.getKey()))))
                 .toList();
         return all.size() <= MAX_WARNINGS
                 ? all

@@ -26,7 +26,10 @@ import io.tocsin.evaluate.tables.LimitGroup;
 import io.tocsin.evaluate.tables.LimitTable;
 import io.tocsin.evaluate.tables.RaisedAlert;
 import io.tocsin.evaluate.tables.RouteFiles;
+import io.tocsin.evaluate.tables.RowNames;
+import io.tocsin.evaluate.tables.SpellingCheck;
 import io.tocsin.model.RuleInfo;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.TimeOfDay;
 import io.tocsin.model.Trend;
 import java.util.ArrayList;
@@ -53,6 +56,7 @@ public final class RuleFiles {
     private final List<RaisedAlert> raised = new ArrayList<>();
     private final Map<String, String> exceptionTexts = new HashMap<>();
     private final ExceptionFiles exceptions;
+    private final RowNames rowNames = new RowNames();
     private final ConflictCheck conflicts;
     private final RuleFunctions functions;
     private final FactGraph graph;
@@ -106,9 +110,28 @@ public final class RuleFiles {
         limits().forEach(group -> group.rows().forEach(row -> raised.add(RaisedAlert.of(row))));
         exceptions = new ExceptionFiles(exceptionTexts, raised);
         exceptions.problems().forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
+        tables.forEach(table -> table.addNames(rowNames));
+        routes.addNames(rowNames);
+        exceptions.addNames(rowNames);
+        reviewProblems.addAll(misspellings());
         conflicts = new ConflictCheck(enabled().toList(), tables);
         reviewProblems.addAll(conflicts.problems());
         input = drlFiles.input(graph, errors);
+    }
+
+    /** The rules themselves know the types of their alerts, and the built-in metrics. */
+    private List<RuleProblem> misspellings() {
+        SpellingCheck check = new SpellingCheck();
+        check.use(rowNames);
+        raised.forEach(one -> check.see(RowNames.TYPE, one.alertType()));
+        LimitDrl.typedMetrics().forEach(metric -> check.see(RowNames.METRIC, metric));
+        check.see(RowNames.METRIC, Statistics.HEALTH_CHECK);
+        return check.warningsBeside(reviewProblems);
+    }
+
+    /** The names by which the rows of all tables select series and alerts. */
+    public RowNames rowNames() {
+        return rowNames;
     }
 
     private Stream<RuleOutline> enabled() {

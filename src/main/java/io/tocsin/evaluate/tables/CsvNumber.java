@@ -1,5 +1,7 @@
 package io.tocsin.evaluate.tables;
 
+import io.tocsin.model.Text;
+import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,6 +32,21 @@ public final class CsvNumber {
         String digits = digits(number.group(2), separator == CsvReader.COMMA);
         String sign = number.group(1).equals("\u2212") ? "-" : number.group(1);
         return digits == null ? null : sign + digits + (number.group(3) == null ? "" : number.group(3));
+    }
+
+    /** {@code 92.5} for {@code 92.5 %}; any other text as it is. */
+    static String withoutPercentSign(String text) {
+        return text.replaceFirst("(?<=\\d)\\h*+%$", "");
+    }
+
+    /** Why a percentage cannot be the limit of a figure that probably runs from 0 to 1, as {@code what; hint}. */
+    static String ambiguousPercentage(String cell, double percent) {
+        String fraction = BigDecimal.valueOf(percent)
+                .movePointLeft(2)
+                .stripTrailingZeros()
+                .toPlainString();
+        return Text.quoted(cell, 60) + " may mean " + fraction + " or " + LimitDrl.number(percent) + "; write "
+                + fraction + " if the figure runs from 0 to 1, and else leave out the %";
     }
 
     private static String digits(String text, boolean points) {

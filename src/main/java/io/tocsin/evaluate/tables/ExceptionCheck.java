@@ -27,6 +27,7 @@ final class ExceptionCheck {
             "node_clock",
             "page_held_back",
             "refused_webhook_body",
+            "row_spelling",
             "rule_quarantined",
             "rules_rejected",
             "similar_nodes",

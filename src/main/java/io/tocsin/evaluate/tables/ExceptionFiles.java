@@ -6,12 +6,12 @@ import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Limit;
+import io.tocsin.model.RuleRef;
 import io.tocsin.model.Text;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -59,22 +59,15 @@ public final class ExceptionFiles {
         if (!RuleFolder.isTable(file)) {
             return false;
         }
-        List<String> header = TableLine.of(file, RuleFolder.normal(text))
-                .findFirst()
-                .map(ExceptionFiles::names)
-                .orElse(List.of());
+        List<String> header = new TableText(file, RuleFolder.normal(text)).columns();
         return (header.contains("alert") || header.contains("becomes") || ("/" + file).endsWith("/exceptions.csv"))
                 && header.stream().noneMatch(List.of("metric", "direction", "receivers")::contains);
     }
 
-    static List<String> names(TableLine header) {
-        return header.cells().values().stream()
-                .map(name -> name.toLowerCase(Locale.ROOT))
-                .toList();
-    }
-
     private void read(String file, String text) {
-        Iterator<TableLine> lines = TableLine.of(file, text).iterator();
+        TableText written = new TableText(file, text);
+        written.skippedRows().forEach(this::report);
+        Iterator<TableLine> lines = written.lines().iterator();
         if (!lines.hasNext()) {
             report(RuleProblem.error(file, 1, 1, "the table has no header row", "write " + String.join(",", COLUMNS)));
             return;
@@ -91,10 +84,10 @@ public final class ExceptionFiles {
             }
             if (line.syntaxError() != null) {
                 report(line.syntaxError());
-            } else if (!hasAllCells(line, names(header))) {
+            } else if (!hasAllCells(line, written.columns())) {
                 report(line.wrongSize(header.size(), "put a cell that contains the separator into quotes"));
             } else {
-                new ExceptionRowParser(line, names(header), byType, this::report)
+                new ExceptionRowParser(line, written.columns(), byType, this::report)
                         .row()
                         .ifPresent(rows::add);
             }
@@ -108,7 +101,7 @@ public final class ExceptionFiles {
     }
 
     private static RuleProblem problemOf(TableLine header) {
-        List<String> names = names(header);
+        List<String> names = TableText.columns(header);
         for (int i = 0; header.syntaxError() == null && i < names.size(); i++) {
             String name = names.get(i);
             if (!COLUMNS.contains(name)) {
@@ -117,7 +110,7 @@ public final class ExceptionFiles {
                         "unknown column " + Text.quoted(name, 60),
                         DidYouMean.hintWithAll(name, COLUMNS).substring(2));
             }
-            if (names.indexOf(name) < i) {
+            if (names.indexOf(name) < i && !name.equals(LimitColumns.COMMENT)) {
                 return header.problem(i, "the column " + name + " is there twice", "join them");
             }
         }
@@ -143,6 +136,17 @@ public final class ExceptionFiles {
                 .map(row -> new ExternalReference(
                         ExternalReference.Kind.NODE, row.selector().cells().get("node"), row.file(), row.line(), 1))
                 .toList();
+    }
+
+    /** Adds the types, nodes and labels that the rows name. */
+    public void addNames(RowNames names) {
+        for (ExceptionRow row : rows) {
+            ExceptionSelector selector = ExceptionSelector.of(row);
+            RuleRef place = new RuleRef("", row.file(), row.line());
+            names.addPattern(RowNames.TYPE, selector.alert().text(), place);
+            names.addPattern(RowNames.NODE, selector.node().text(), place);
+            selector.labels().matchers().forEach(matcher -> names.addMatcher("", matcher, place));
+        }
     }
 
     /** The rows that can be read. */

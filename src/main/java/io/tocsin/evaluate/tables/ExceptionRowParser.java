@@ -131,6 +131,14 @@ final class ExceptionRowParser {
         List<RaisedAlert> limited = raised.getOrDefault(selector.alert().text(), List.of()).stream()
                 .filter(one -> one.limit() != null && selector.selects(one.alertType(), one.severity()))
                 .toList();
+        String plain = CsvNumber.withoutPercentSign(cell);
+        if (!plain.equals(cell) && limited.stream().allMatch(ExceptionRowParser::mayBeInPercent)) {
+            double percent = number(plain);
+            if (limited.stream().anyMatch(one -> Math.abs(one.limit()) <= 1)) {
+                throw new IllegalArgumentException(CsvNumber.ambiguousPercentage(cell, percent));
+            }
+            return percent;
+        }
         if (limited.isEmpty()) {
             return LimitUnit.NONE.read(cell, line.separator());
         }
@@ -159,6 +167,12 @@ final class ExceptionRowParser {
                     .asWarning());
         }
         return limit;
+    }
+
+    private static boolean mayBeInPercent(RaisedAlert alert) {
+        return alert.unit() == null
+                || alert.unit().kind() == LimitUnit.Kind.NUMBER
+                || alert.unit().kind() == LimitUnit.Kind.SHARE;
     }
 
     private Double number(String cell) {

@@ -30,8 +30,8 @@ public final class ExceptionTableEdit {
         this.column = column;
         this.lines =
                 new ArrayList<>(Arrays.asList((present.endsWith("\n") ? present : present + "\n").split("\n", -1)));
-        this.table = TableLine.of(file, present).toList();
-        this.header = ExceptionFiles.names(table.get(0).upTo(1));
+        this.table = new TableText(file, present).lines().toList();
+        this.header = TableText.columns(table.get(0).upTo(1));
         this.separator = table.get(0).separator();
     }
 

@@ -4,7 +4,6 @@ import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Text;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -24,7 +23,7 @@ final class LimitColumns {
     static final LimitColumns PLAIN = new LimitColumns(REQUIRED);
 
     private static final List<String> OPTIONAL = List.of(ALERT, LABELS, WINDOW, MESSAGE, WORK, COMMENT);
-    private static final List<String> ALL =
+    static final List<String> ALL =
             Stream.concat(REQUIRED.stream(), OPTIONAL.stream()).toList();
     private static final String HINT = "the header row is " + String.join(",", REQUIRED)
             + " in any order, and may have " + String.join(", ", OPTIONAL);
@@ -40,8 +39,8 @@ final class LimitColumns {
         TableLine header = line.upTo(1);
         List<String> names = new ArrayList<>();
         for (int i = 0; i < header.size(); i++) {
-            String name = header.cell(i).toLowerCase(Locale.ROOT);
-            if (!ALL.contains(name) || names.contains(name)) {
+            String name = TableText.column(header.cell(i));
+            if (!ALL.contains(name) || names.contains(name) && !name.equals(COMMENT)) {
                 String what = name.isEmpty() ? "has no name" : "is " + Text.quoted(header.cell(i), 60);
                 problems.accept(header.problem(
                         i, "column " + (i + 1) + " " + what + (names.contains(name) ? " again" : ""), HINT));

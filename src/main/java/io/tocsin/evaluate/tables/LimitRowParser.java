@@ -45,6 +45,12 @@ final class LimitRowParser {
     private static final Pattern FORBIDDEN_IN_RUNBOOK = Pattern.compile("[\"\\\\]");
     private static final Pattern NO_RUNBOOK = Pattern.compile("(?:none\\b|(?i:none)(?![^\\s:,]))[\\s:,]*+(.*)");
 
+    private static final Pattern IN_PERCENT = Pattern.compile("(?i)percent|(?<![a-z])pct");
+
+    /** In the metric, the window or the message of a row whose figure runs from 0 to 1. */
+    private static final Pattern FRACTION =
+            Pattern.compile("(?i)(?<![a-z])(?:ratio|share|fraction|utilization)(?![a-z])|:percent}");
+
     private static final Pattern FIGURE_OVER_PERIOD = Pattern.compile("(?i)(\\S++)\\s++(?:over\\s++)?+(\\S++)");
 
     /** What the column severity can say. */
@@ -219,7 +225,8 @@ final class LimitRowParser {
         for (int column = 0; column < line.size(); column++) {
             String cell = line.cell(column);
             if ((column == columns.of(LIMIT) || column == columns.of(CLEAR)) && !cell.isEmpty()) {
-                cell = Objects.requireNonNullElse(CsvNumber.plain(cell, line.separator()), cell);
+                String number = CsvNumber.plain(CsvNumber.withoutPercentSign(cell), line.separator());
+                cell = Objects.requireNonNullElse(number, cell);
             }
             boolean quoted = cell.indexOf(CsvReader.COMMA) >= 0 || cell.startsWith("#");
             cells.add(quoted ? '"' + cell.replace("\"", "\"\"") + '"' : cell);
@@ -342,11 +349,31 @@ final class LimitRowParser {
             return Double.NaN;
         }
         try {
-            return unit.read(found, line.separator());
+            String plain = CsvNumber.withoutPercentSign(found);
+            return plain.equals(found) ? unit.read(found, line.separator()) : percentage(column, plain, unit);
         } catch (IllegalArgumentException invalid) {
             report(column, column + " " + invalid.getMessage(), "");
             return Double.NaN;
         }
+    }
+
+    /** Reads a limit such as {@code 92.5%} as its number, unless the figure is probably something else than a percentage. */
+    private double percentage(String column, String plain, LimitUnit unit) {
+        double number = unit.read(plain, line.separator());
+        LimitUnit.Kind kind = LimitUnit.ofMetric(cell(METRIC)).kind();
+        if (kind == LimitUnit.Kind.SHARE || IN_PERCENT.matcher(cell(METRIC)).find()) {
+            return number;
+        }
+        String doubt = CsvNumber.ambiguousPercentage(cell(column), number);
+        if (FRACTION.matcher(cell(METRIC) + " " + cell(WINDOW) + " " + cell(MESSAGE))
+                .find()) {
+            throw new IllegalArgumentException(doubt);
+        }
+        if (kind != LimitUnit.Kind.NUMBER || TimestampFigure.before(cell(METRIC)) != null) {
+            return unit.read(cell(column), line.separator());
+        }
+        warn(column, column + " is read as " + plain + ", but " + doubt, "");
+        return number;
     }
 
     private Duration hold() {

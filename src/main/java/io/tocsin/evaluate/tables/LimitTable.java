@@ -61,7 +61,9 @@ public final class LimitTable {
     public LimitTable(String file, String text) {
         this.file = file;
         this.family = RuleFile.family(file);
-        Iterator<TableLine> lines = TableLine.of(file, text).iterator();
+        TableText table = new TableText(file, text);
+        table.skippedRows().forEach(this::report);
+        Iterator<TableLine> lines = table.lines().iterator();
         while (!ended && lines.hasNext()) {
             read(lines.next());
         }
@@ -269,6 +271,15 @@ public final class LimitTable {
         NodeRows group = groups.get(limit);
         LimitRow covering = group == null ? null : group.covering(row);
         return covering == null || covering.rule().name().equals(row.rule().name()) ? null : covering;
+    }
+
+    /** Adds the metrics, nodes and labels that the rows name. */
+    public void addNames(RowNames names) {
+        for (LimitRow row : rows.values()) {
+            names.addMetric(row.metric(), row.rule());
+            names.addPattern(RowNames.NODE, row.node().text(), row.rule());
+            row.labels().matchers().forEach(matcher -> names.addMatcher(row.metric(), matcher, row.rule()));
+        }
     }
 
     /** The runbooks of the rows. */

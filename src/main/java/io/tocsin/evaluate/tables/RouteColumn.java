@@ -3,7 +3,6 @@ package io.tocsin.evaluate.tables;
 import io.tocsin.model.Wire;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 
 /** The columns of a table of routes. */
 enum RouteColumn implements Wire {
@@ -29,7 +28,7 @@ enum RouteColumn implements Wire {
 
     /** The column of a name such as {@code group_by} or {@code Group by}; null if there is none. */
     static RouteColumn of(String name) {
-        int index = NAMES.indexOf(name.toLowerCase(Locale.ROOT).replaceAll("[ -]", "_"));
+        int index = NAMES.indexOf(TableText.column(name).replaceAll("[ -]", "_"));
         return index < 0 ? null : values()[index];
     }
 }

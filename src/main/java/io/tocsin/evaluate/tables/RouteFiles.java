@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,6 +40,7 @@ public final class RouteFiles {
     /** How many rows have each name. */
     private final Map<String, Integer> names = new HashMap<>();
 
+    private final Map<RuleRef, RouteRowParser> parsers = new LinkedHashMap<>();
     private final RouteTable table;
     private int errors;
 
@@ -78,16 +80,15 @@ public final class RouteFiles {
         if (!RuleFolder.isTable(file)) {
             return false;
         }
-        List<String> header = TableLine.of(file, RuleFolder.normal(text))
-                .findFirst()
-                .map(line -> line.cells().values())
-                .orElse(List.of());
-        return header.stream().anyMatch(name -> RouteColumn.of(name) == RouteColumn.RECEIVERS)
-                || RuleFile.family(file).equals("routing") && header.stream().noneMatch("metric"::equalsIgnoreCase);
+        List<String> header = new TableText(file, RuleFolder.normal(text)).columns();
+        return header.contains(RouteColumn.RECEIVERS.wire())
+                || RuleFile.family(file).equals("routing") && !header.contains("metric");
     }
 
     private void read(String file, String text) {
-        Iterator<TableLine> lines = TableLine.of(file, text).iterator();
+        TableText written = new TableText(file, text);
+        written.skippedRows().forEach(this::report);
+        Iterator<TableLine> lines = written.lines().iterator();
         if (!lines.hasNext()) {
             report(RuleProblem.error(
                     file, 1, 1, "the table has no header row", "write one such as labels,severity,receivers"));
@@ -124,9 +125,8 @@ public final class RouteFiles {
                 problem = header.problem(
                         i,
                         "unknown column \"" + Text.cut(name, 60) + "\"",
-                        DidYouMean.hintWithAll(name, RouteColumn.NAMES).substring(2)
-                                + "; a line of text above the header begins with #");
-            } else if (column != null && columns.put(column, i) != null) {
+                        DidYouMean.hintWithAll(name, RouteColumn.NAMES).substring(2));
+            } else if (column != null && columns.put(column, i) != null && column != RouteColumn.COMMENT) {
                 problem = header.problem(i, "the column " + column.wire() + " is there twice", "join them");
             }
         }
@@ -146,12 +146,14 @@ public final class RouteFiles {
             return;
         }
         List<RuleProblem> found = new ArrayList<>();
-        RouteRow row = new RouteRowParser(line, columns, found).row(this::unique);
+        RouteRowParser parser = new RouteRowParser(line, columns, found);
+        RouteRow row = parser.row(this::unique);
         found.forEach(this::report);
         if (row == null) {
             return;
         }
         rows.add(row);
+        parsers.put(row.rule(), parser);
         if (!row.condition().hours().isAlways() && row.condition().hours().zone() == null) {
             refer(ExternalReference.Kind.HOUR, List.of(""), line, columns.get(RouteColumn.HOURS));
         }
@@ -257,6 +259,11 @@ public final class RouteFiles {
     /** The rows that can be read. */
     public RouteTable table() {
         return table;
+    }
+
+    /** Adds the clusters, nodes, types and labels that the rows name. */
+    public void addNames(RowNames all) {
+        parsers.forEach((row, parser) -> parser.addNames(all, row));
     }
 
     /** The rows as rules; the text of each is its line. */

@@ -53,6 +53,9 @@ final class RouteRowParser {
     private final Map<RouteColumn, Integer> columns;
     private final List<RuleProblem> problems;
 
+    /** Those of the columns {@code labels} and {@code unless}. */
+    private final List<LabelMatcher> written = new ArrayList<>();
+
     /**
      * For one line.
      *
@@ -103,6 +106,16 @@ final class RouteRowParser {
                 new RowTarget(
                         name, receivers, single ? Duration.ZERO : groupWait, groupBy, escalation, delay, heartbeat),
                 continues);
+    }
+
+    /** Adds the names by which the {@link #row} selects alerts. */
+    void addNames(RowNames names, RuleRef row) {
+        for (RouteColumn field : FIELDS) {
+            for (String value : cell(field).split("\\|")) {
+                names.addPattern(field == RouteColumn.TYPE ? RowNames.TYPE : field.wire(), value.strip(), row);
+            }
+        }
+        written.forEach(matcher -> names.addMatcher("", matcher, row));
     }
 
     /** {@code alerts with severity critical, team=db go to db-oncall}. */
@@ -157,6 +170,7 @@ final class RouteRowParser {
 
     private List<LabelMatcher> labels(RouteColumn column, String cell) {
         return MatcherList.parse(cell, (matcher, quoted) -> {
+            written.add(matcher);
             if (RowCondition.isAlwaysTrue(matcher)) {
                 problems.add(problem(
                                 RouteColumn.LABELS,

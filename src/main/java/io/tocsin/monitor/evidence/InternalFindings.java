@@ -2,6 +2,7 @@ package io.tocsin.monitor.evidence;
 
 import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.VaryingLabel;
+import io.tocsin.evaluate.tables.SpellingCheck.Misspelling;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.ExternalAlert;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -39,6 +41,9 @@ public final class InternalFindings {
 
     /** Nodes have names that differ in letter case only. */
     public static final String SIMILAR_NODES = "similar_nodes";
+
+    /** Names in a table match nothing, but would in another letter case. The subject is the table. */
+    public static final String ROW_SPELLING = "row_spelling";
 
     /** Alerts of other systems name a machine in a way that leads to no node for certain. The subject is that name. */
     public static final String DOUBTFUL_NODE = "doubtful_node";
@@ -73,6 +78,7 @@ public final class InternalFindings {
             WINDOW_LIMIT,
             READING_LIMIT,
             SIMILAR_NODES,
+            ROW_SPELLING,
             DOUBTFUL_NODE,
             BEHIND_LABEL,
             DEPENDS_ON_LABEL,
@@ -164,6 +170,42 @@ public final class InternalFindings {
                         + " split; let all senders use one name, then forget the other node")
                 .context("nodes", List.copyOf(nodes));
         return new Standing(finding, TELEMETRY, List.of(), 0);
+    }
+
+    /** The finding about the misspelled rows of one table. */
+    public static Standing misspelled(List<Misspelling> rows) {
+        Map<String, String> known = new TreeMap<>();
+        rows.stream().limit(20).forEach(row -> known.put(row.name(), row.known()));
+        String first = rows.stream()
+                .limit(3)
+                .map(row -> row.file() + ":" + row.line() + ": " + row.what())
+                .collect(Collectors.joining("; "));
+        String more = rows.size() > 3 ? "; and " + (rows.size() - 3) + " more" : "";
+        return misspelled(rows.get(0).file(), Text.clean(first) + more, known);
+    }
+
+    private static Standing misspelled(String table, String message, Map<String, String> known) {
+        Finding finding = Finding.ofCluster(ROW_SPELLING, table)
+                .warning(message)
+                // the name as it is written may exist too, and report a little later
+                .holdFor("2m")
+                .context("spellings", known)
+                .runbook("docs/runbooks/built-in/row_spelling.md");
+        return new Standing(finding, new RuleRef("Tocsin checks the names in tables", "(built in)", 0), List.of(), 0);
+    }
+
+    /** The finding under a stored alert of the type {@link #ROW_SPELLING}. */
+    public static Standing misspelled(Alert alert) {
+        return misspelled(alert.subject(), alert.message(), spellings(alert));
+    }
+
+    /** What such an alert has found: the known spellings by the names in its rows. */
+    public static Map<String, String> spellings(Alert alert) {
+        Map<String, String> known = new TreeMap<>();
+        if (alert.symptom().context().get("spellings") instanceof Map<?, ?> stored) {
+            stored.forEach((name, spelling) -> known.put(name.toString(), spelling.toString()));
+        }
+        return known;
     }
 
     /** An alert of another system names a machine in a way that may mean several nodes, or one of another name. */

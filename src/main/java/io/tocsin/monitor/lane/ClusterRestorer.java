@@ -181,6 +181,7 @@ final class ClusterRestorer {
                 if (former != null) {
                     monitor.succeed(former.monitor, former.by);
                 }
+                monitor.checkSpellings();
                 if (!readings.isEmpty()) {
                     // in the first step, so that an overdue escalation tells their figures
                     monitor.put(readings, now);

@@ -2,6 +2,7 @@ package io.tocsin.monitor.readings;
 
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.VaryingLabel;
+import io.tocsin.evaluate.tables.SpellingCheck.Misspelling;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Standing;
 import io.tocsin.monitor.evidence.AlertEvidence;
@@ -10,10 +11,12 @@ import io.tocsin.monitor.port.Command;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Reports what is wrong with the telemetry itself, such as a label that varies or a clock that is off, as Tocsin's own findings. */
 public final class TelemetryFindings {
@@ -27,6 +30,8 @@ public final class TelemetryFindings {
 
     /** How far the clock of this member has jumped, in sum; negative for back. */
     private Duration clockJumps;
+
+    private boolean checksSpellings;
 
     /** @param time gives the instant up to which the monitor has handled everything */
     public TelemetryFindings(
@@ -81,6 +86,26 @@ public final class TelemetryFindings {
         if (doubts != null) {
             evidence.replace(Set.of(InternalFindings.DOUBTFUL_NODE), doubts);
         }
+        updateSpellings();
+    }
+
+    /** Lets {@link #updateSpellings} find something from now on. */
+    public void checkSpellings() {
+        checksSpellings = true;
+    }
+
+    /** Adds a finding for each table with names in the wrong letter case. Returns whether the findings may have changed. */
+    public boolean updateSpellings() {
+        List<Misspelling> rows = checksSpellings ? session.spellings().drain() : null;
+        if (rows != null) {
+            Map<String, List<Misspelling>> byTable = rows.stream()
+                    .sorted(Comparator.comparingInt(Misspelling::line))
+                    .collect(Collectors.groupingBy(Misspelling::file));
+            evidence.replace(
+                    Set.of(InternalFindings.ROW_SPELLING),
+                    byTable.values().stream().map(InternalFindings::misspelled).toList());
+        }
+        return rows != null;
     }
 
     private void reportLabels(String type, Map<String, String> mistakes) {

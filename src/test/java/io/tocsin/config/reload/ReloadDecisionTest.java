@@ -137,6 +137,14 @@ class ReloadDecisionTest {
     }
 
     @Test
+    void nameInTheWrongLetterCaseGetsBothSpellings() {
+        assertThat(decide("t=a,a,,", "pagerduty a b", "t=a,a B,,", null, false).warnings())
+                .singleElement()
+                .asString()
+                .contains("teams.csv:2 names B,", "did you mean b?");
+    }
+
+    @Test
     void nameThatIsMissingFromNowOnIsWarnedOf() {
         assertThat(decide("t=x,x,,/t=a,a b,,", "pagerduty a b", null, "pagerduty a", false)
                         .warnings())

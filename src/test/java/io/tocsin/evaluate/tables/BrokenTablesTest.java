@@ -32,7 +32,7 @@ class BrokenTablesTest {
                 "decimal-comma | 2:28 | the row has 9 columns, it needs 8; write a decimal point",
                 "unknown-severity | 2:29 | unknown severity \"urgent\"; there are change, critical, info, warning",
                 "unknown-direction | 2:15 | unknown direction \"above\"; there are !=, <=, >=, absent, equals, max, min",
-                "limit-no-number | 2:19 | limit \"100%\" is not a number; write it without a unit",
+                "limit-no-number | 2:19 | limit \"many\" is not a number; write it without a unit",
                 "limit-not-finite | 2:19 | limit \"1e999\" is not a number",
                 "limit-nan | 2:19 | limit \"NaN\" is not a number",
                 "clear-above-a-ceiling | 2:23 | clear 120 is on the bad side of the limit 100; with max it is at or below",

@@ -103,6 +103,54 @@ class ExceptionFilesTest {
         assertThat(files.exceptions().rows()).extracting(ExceptionRow::limit).containsExactly(92.5);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"alert,limit\nnetwork_usage,92.5%", "alert;limit\nnetwork_usage;92,5\u00a0%"})
+    void percentageIsItsNumber(String text) throws IOException {
+        RuleFiles files = read("x.csv", text);
+        assertThat(files.errors()).isEmpty();
+        assertThat(files.exceptions().rows()).extracting(ExceptionRow::limit).containsExactly(92.5);
+    }
+
+    @Test
+    void percentageForALimitThatMayBeAFractionIsRefused() {
+        String limits =
+                "metric,node,direction,limit,clear,hold,severity,runbook\nerrors,*,max,0.05,,,warning,none: test";
+        assertThat(new RuleFiles(Map.of("l.csv", limits, "x.csv", "alert,limit\nerrors_high,10%")).errors())
+                .singleElement()
+                .asString()
+                .contains("x.csv:2", "\"10%\" may mean 0.1 or 10");
+    }
+
+    @Test
+    void typeInTheWrongLetterCaseIsWarnedOfOnce() throws IOException {
+        assertThat(problems("Disk_Usage,,db1,,,5m,")).singleElement().asString().contains("Disk_Usage", "disk_usage");
+        assertThat(read("routes.csv", "type,receivers\nDISK_*,a").reviewProblems())
+                .filteredOn(problem -> problem.file().equals("routes.csv"))
+                .singleElement()
+                .asString()
+                .contains("routes.csv:2", "the type \"DISK_*\" matches nothing", "from \"disk_");
+    }
+
+    @Test
+    void editKeepsTitleRemarksAndComments() throws IOException {
+        String text = "Our exceptions;;\nRemarks;alert;limit\n#4711;disk_usage;99\nbusy;network_usage;92,5%\n";
+        ExceptionRow row = read("x.csv", text).exceptions().rows().get(0);
+        ExceptionSelector all = ExceptionSelector.of(row);
+        ExceptionTableEdit edit = new ExceptionTableEdit("x.csv", text, "limit");
+        edit.add(new ExceptionSelector(all.alert(), null, new NodePattern("db1"), all.labels()), "95", row);
+
+        assertThat(edit.text()).isEqualTo("""
+                Our exceptions;;
+                node;Remarks;alert;limit
+                #4711;disk_usage;99
+                db1;;network_usage;95
+                ;busy;network_usage;92,5%
+                """);
+        assertThat(read("x.csv", edit.text()).exceptions().rows())
+                .extracting(ExceptionRow::limit)
+                .containsExactly(95.0, 92.5);
+    }
+
     @Test
     void limitForARowIsConvertedToItsUnit() throws IOException {
         assertThat(read("x.csv", "alert,limit,comment\nbackup_age_hours_high,2 days")

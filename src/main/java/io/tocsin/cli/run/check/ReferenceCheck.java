@@ -198,7 +198,9 @@ public final class ReferenceCheck {
                         reference,
                         "\"" + reference.name() + "\" is not a receiver, rota or person, so it gets no notifications;"
                                 + " a critical alert that reaches no one else follows the shipped routing",
-                        DidYouMean.of(reference.name(), receivers)
+                        recipients(loaded)
+                                .inOtherCase(reference.name())
+                                .or(() -> DidYouMean.of(reference.name(), receivers))
                                 .map(meant -> "did you mean " + meant + "?")
                                 .orElse("add receivers." + reference.name() + " to " + config));
             case ESCALATION ->
@@ -207,9 +209,13 @@ public final class ReferenceCheck {
                         "\"" + reference.name()
                                 + "\" is not a rota, person or receiver, so this level is shown but notifies no one"
                                 + more,
-                        "add oncall.rotas." + reference.name() + " or oncall.people." + reference.name() + " to "
-                                + config + ", see ./tocsin help alerts#on-call-and-escalation; receivers: "
-                                + String.join(", ", receivers));
+                        recipients(loaded)
+                                .inOtherCase(reference.name())
+                                .map(meant -> "did you mean " + meant + "?")
+                                .orElse("add oncall.rotas." + reference.name() + " or oncall.people." + reference.name()
+                                        + " to "
+                                        + config + ", see ./tocsin help alerts#on-call-and-escalation; receivers: "
+                                        + String.join(", ", receivers)));
             case METRIC ->
                 warning(
                         reference,

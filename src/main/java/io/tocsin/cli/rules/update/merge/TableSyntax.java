@@ -1,6 +1,7 @@
 package io.tocsin.cli.rules.update.merge;
 
 import io.tocsin.evaluate.tables.CsvReader;
+import io.tocsin.evaluate.tables.TableText;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -65,11 +66,13 @@ final class TableSyntax implements Syntax {
         List<String> comments = new ArrayList<>();
         StringBuilder blanks = new StringBuilder();
         char separator = 0;
+        int aboveHeader = new TableText("", text).linesAboveHeader();
         for (Iterator<String> rest = List.of(text.split("\n", -1)).iterator(); rest.hasNext(); ) {
             String line = rest.next();
+            boolean title = aboveHeader-- > 0;
             char declared = CsvReader.declaredSeparator(line);
             if (!line.isBlank()) {
-                if (declared != 0 || Gap.bare(line).isEmpty() || line.matches("\\s*\"?#.*")) {
+                if (title || declared != 0 || Gap.bare(line).isEmpty() || line.matches("\\s*\"?#.*")) {
                     separator = separator == 0 ? declared : separator;
                     comments.add(blanks + line);
                 } else {

@@ -51,6 +51,14 @@ class FileMergeTest {
     }
 
     @Test
+    void titleAndRemarksOfATableStay() throws Conflict {
+        String site = "Our queues; May\n"
+                + TABLE.replace(",message\n", ",message,Remarks\n").replace("too old", "too old,ask Ann");
+        assertThat(table(site, TABLE.replace(",10,", ",20,")))
+                .isEqualTo(site.replace(",10,1m,\"long, very\"", ",20,1m,\"long, very\","));
+    }
+
+    @Test
     void newLayoutAndCommentsConflictWithNothing() throws Conflict {
         String ours = RULES.replace("A queue is long.", "Work piles up.")
                 .replace(", value", ",\n        // more than an hour of work\n        value")

@@ -1,0 +1,156 @@
+package io.tocsin.evaluate.tables;
+
+import io.tocsin.model.BoundedRegex;
+import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.RuleRef;
+import io.tocsin.model.Text;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The names by which the rows of all tables select series and alerts, indexed without regard to letter case for {@link SpellingCheck}.
+ * Each counts as the value of a label, also a metric and the name of a label. Any thread may read it once the tables have filled it.
+ */
+public final class RowNames {
+    /** The label whose values are nodes. */
+    public static final String NODE = "node";
+
+    /** The label whose values are the types of alerts. */
+    public static final String TYPE = "alertname";
+
+    /** The label whose values are metrics. */
+    public static final String METRIC = "__metric__";
+
+    /** The label whose values are the names of labels. */
+    static final String LABEL = "__label__";
+
+    private static final Pattern ALTERNATIVES = Pattern.compile("[\\p{L}\\p{N}_:/@ |-]++");
+
+    /** A larger expression is not worth compiling twice more. */
+    private static final int LARGEST_EXPRESSION = 200;
+
+    private final Map<Name, List<RuleRef>> rows = new LinkedHashMap<>();
+
+    /** By metric and label, both in lower case. The metric is empty for the names that any series or alert may have. */
+    private final Map<String, Map<String, Values>> index = new HashMap<>();
+
+    enum Form {
+        TEXT,
+        WILDCARDS,
+        EXPRESSION
+    }
+
+    /** @param metric the metric among whose series a row of a limit table selects by a label; else empty */
+    record Name(String metric, String label, String text, Form form) {
+        /** {@code the node "MX-1"}. */
+        String describe() {
+            String what = switch (label) {
+                case TYPE -> "type";
+                case METRIC -> "metric";
+                case LABEL -> "label";
+                default -> Text.cut(label, 60);
+            };
+            return "the " + what + " " + Text.quoted(text, 80) + (metric.isEmpty() ? "" : " of " + metric);
+        }
+    }
+
+    /** A name with the tests for the values that it matches. */
+    record Wanted(Name name, Predicate<String> asWritten, Predicate<String> inAnyCase) {}
+
+    /** The names for one label: texts by their lower case, and patterns. */
+    static final class Values {
+        final Map<String, List<Wanted>> texts = new HashMap<>();
+        final List<Wanted> patterns = new ArrayList<>();
+    }
+
+    void addMetric(String metric, RuleRef row) {
+        add(new Name("", METRIC, metric, Form.TEXT), row);
+    }
+
+    /** Adds a name that may have the wildcards of a {@link NodePattern}. */
+    void addPattern(String label, String text, RuleRef row) {
+        add(new Name("", label, text, new NodePattern(text).exact() ? Form.TEXT : Form.WILDCARDS), row);
+    }
+
+    /** Adds the label of a matcher and its value; each of several values by itself, so that the right ones hide no wrong one. */
+    void addMatcher(String metric, LabelMatcher matcher, RuleRef row) {
+        add(new Name(metric, LABEL, matcher.name(), Form.TEXT), row);
+        String value = matcher.value();
+        if (!matcher.isRegex() || ALTERNATIVES.matcher(value).matches()) {
+            for (String text : matcher.isRegex() ? value.split("\\|") : new String[] {value}) {
+                add(new Name(metric, matcher.name(), text, Form.TEXT), row);
+            }
+        } else if (value.length() <= LARGEST_EXPRESSION && BoundedRegex.size(value) <= LARGEST_EXPRESSION) {
+            add(new Name(metric, matcher.name(), value, Form.EXPRESSION), row);
+        }
+    }
+
+    private void add(Name name, RuleRef row) {
+        if (name.text.chars().noneMatch(Character::isLetter)) {
+            return;
+        }
+        if (!rows.containsKey(name)) {
+            for (String metric : name.metric.isEmpty() ? List.of("") : ExpectedMetric.readingNames(name.metric)) {
+                index(
+                        name,
+                        index.computeIfAbsent(lower(metric), any -> new HashMap<>())
+                                .computeIfAbsent(lower(name.label), any -> new Values()));
+            }
+        }
+        rows.computeIfAbsent(name, any -> new ArrayList<>(1)).add(row);
+    }
+
+    private static void index(Name name, Values values) {
+        if (name.form == Form.TEXT) {
+            for (String text :
+                    name.label.equals(METRIC) ? ExpectedMetric.readingNames(name.text) : List.of(name.text)) {
+                values.texts
+                        .computeIfAbsent(lower(text), any -> new ArrayList<>(1))
+                        .add(new Wanted(name, text::equals, any -> true));
+            }
+        } else if (name.form == Form.WILDCARDS) {
+            NodePattern inLowerCase = new NodePattern(lower(name.text));
+            values.patterns.add(
+                    new Wanted(name, new NodePattern(name.text)::fits, value -> inLowerCase.fits(lower(value))));
+        } else {
+            try {
+                values.patterns.add(new Wanted(
+                        name,
+                        BoundedRegex.compile(name.text)::matches,
+                        BoundedRegex.compile("(?i)" + name.text)::matches));
+            } catch (IllegalArgumentException cannotIgnoreCase) {
+                // the row works as it is written, and only its spelling stays unchecked
+            }
+        }
+    }
+
+    /** Whether any row selects by nodes. */
+    public boolean hasNodes() {
+        return of("").containsKey(NODE);
+    }
+
+    static String lower(String text) {
+        return text.toLowerCase(Locale.ROOT);
+    }
+
+    /** The names for the series of a metric, or with the empty text for all, by their labels in lower case. */
+    Map<String, Values> of(String metric) {
+        return index.getOrDefault(lower(metric), Map.of());
+    }
+
+    /** In the order of the rows that first have them. */
+    Set<Name> all() {
+        return rows.keySet();
+    }
+
+    List<RuleRef> rowsWith(Name name) {
+        return rows.get(name);
+    }
+}
