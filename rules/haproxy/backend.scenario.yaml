@@ -32,7 +32,13 @@ cases:
     haproxy_backend_connection_errors_total{node=n1, proxy=green}: 0x5 1x12
   timeline:
   - {at: 5m, expect: {alerts: []}}
-  - {at: 7m, expect: {alerts: [{alert_type: haproxy_backend_down, state: firing, severity: critical}]}}
+  - at: 7m
+    expect:
+      alerts:
+      - alert_type: haproxy_backend_down
+        state: firing
+        severity: critical
+        message: "the backend green has no server left: all its servers are in maintenance"
   - {at: 15m, expect: {alerts: []}}
   - {at: 18m, expect: {alerts: [{alert_type: haproxy_backend_down, state: resolved}]}}
 - name: the separate exporter reports a backend without servers, and then a dead HAProxy

@@ -109,11 +109,11 @@ public final class AlertNames {
         return restates(Incident.name(alert), type, type.equals(Outage.ALERT_TYPE) && !onItsNode, onItsNode);
     }
 
-    /** Whether a consequence is of the same family as its cause, and about the same disk, database or the like. */
+    /** Whether a consequence is of the same family as its cause, and about the same disk or database, or says the same in general. */
     private static boolean isAboutTheSame(String name, Alert cause) {
         Name other = parse(name, cause);
         return other.where.isEmpty()
-                && !other.part.isEmpty()
+                && (!other.part.isEmpty() || other.what.endsWith(" usage") || other.what.endsWith(" work stopped"))
                 && name.startsWith(cause.alertType().split("_", 2)[0] + "_")
                 && other.part.equals(parse(Incident.name(cause), cause).part);
     }
@@ -123,16 +123,17 @@ public final class AlertNames {
         return restates(name, cause.alertType(), Outage.isAbout(cause), onItsNode);
     }
 
-    /** Whether a consequence only says that the checks of something fail which its cause says is down. */
+    /** Whether a consequence only says that the checks of something fail which its cause says is down or does not respond. */
     private static boolean restates(String name, String causeType, boolean ofOutage, boolean onItsNode) {
         if (ofOutage) {
             return Stream.of("node_silent ", "node_failure ", "health_check_").anyMatch(name::startsWith);
         }
         return onItsNode
                 && (causeType.endsWith("_down")
+                        || causeType.equals("program_unresponsive")
                         || causeType.equals("node_failure")
                         || causeType.equals("component_unhealthy"))
-                && Stream.of("node_silent ", "health_check_", "probes_disagree ")
+                && Stream.of("node_silent ", "check_silent ", "health_check_", "probes_disagree ")
                         .anyMatch(name::startsWith);
     }
 

@@ -27,8 +27,17 @@ public final class EffectsText {
 
     /** What the resolution of one alert says of others, of which there is at least one: {@code Not back yet: shop fails, and 2 more}. */
     public static String notBack(List<Alert> failing, Alert resolved) {
-        return "Not back yet: " + of(failing.get(0), resolved)
-                + (failing.size() == 1 ? "" : ", and " + (failing.size() - 1) + " more");
+        return "Not back yet: " + of(failing.get(0), resolved) + andMore(failing);
+    }
+
+    /** The same if their latest readings may be from before the repair, so that they may have recovered as well. */
+    public static String notKnownToBeBack(List<Alert> failing, Alert resolved) {
+        return "Too early to tell if this is over too: " + Headline.quoted(of(failing.get(0), resolved))
+                + andMore(failing);
+    }
+
+    private static String andMore(List<Alert> failing) {
+        return failing.size() == 1 ? "" : ", and " + (failing.size() - 1) + " more";
     }
 
     /** That an alert has outlasted a repair: {@code shop.example.org still fails}. */

@@ -51,7 +51,7 @@ public final class Headline {
         return lastingParts(alert).line();
     }
 
-    /** What was wrong, and where: {@code n1: db was unhealthy}. */
+    /** What an alert said while it was open, as a quotation: {@code "n1: db is unhealthy"}. */
     public static String past(Alert alert) {
         return pastParts(alert).line();
     }
@@ -66,19 +66,20 @@ public final class Headline {
         return parts(alert, alert.firedMessage() == null ? alert.message() : alert.firedMessage());
     }
 
-    /** {@link #past} in parts. What people have written as the description of an alert stays as it is. */
+    /** {@link #past} in parts. The page of a colleague names its author, so it needs no quotation marks. */
     public static Parts pastParts(Alert alert) {
         Parts now = parts(alert);
         if (PageAlert.is(alert)) {
             return now;
         }
-        if (isNamed(alert)) {
-            return new Parts(was(now.title), now.rest, was(now.line));
-        }
         // a question is advice on what to look at, which nobody needs any more
-        boolean asks = now.rest.endsWith("?") && !now.line.startsWith(now.title + ": ");
-        String title = PastTense.of(now.title);
-        return asks ? new Parts(title, "", title) : new Parts(title, PastTense.of(now.rest), PastTense.of(now.line));
+        boolean asks = !isNamed(alert) && now.rest.endsWith("?") && !now.line.startsWith(now.title + ": ");
+        return new Parts(quoted(now.title), asks ? "" : now.rest, quoted(asks ? now.title : now.line));
+    }
+
+    /** Marks words as those of an alert. Their tense stays, because "so the disk fills" is a risk and "so the disk filled" a fact. */
+    public static String quoted(String words) {
+        return '"' + words + '"';
     }
 
     /** What is back, if an alert that said that it is down has ended with a good reading: {@code Redis is back on db-1}. */
@@ -91,16 +92,9 @@ public final class Headline {
         return Optional.of(placed(alert, back).equals(back) ? back : back + " on " + place(alert));
     }
 
-    /** Any message that an alert has had, worded for people, and in the past tense once the alert is over. */
+    /** Any message that an alert has had, worded for people. */
     public static String retold(Alert alert, String message) {
-        if (isNamed(alert) || PageAlert.is(alert)) {
-            return message;
-        }
-        return alert.open() ? Quantities.tidied(message) : PastTense.of(Quantities.tidied(message));
-    }
-
-    private static String was(String text) {
-        return text.replaceFirst(" is ", " was ").replaceFirst(" are ", " were ");
+        return isNamed(alert) || PageAlert.is(alert) ? message : Quantities.tidied(message);
     }
 
     /** The words of a colleague stay as they are, and the title has the author however long they are. */

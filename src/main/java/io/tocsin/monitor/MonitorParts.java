@@ -265,7 +265,7 @@ final class MonitorParts {
                 notifications,
                 counters);
         // the suppressor comes last, as it changes alerts in turn, and the others must have seen this change by then
-        GroupEndings endings = new GroupEndings(alerts, view, likely, groupAgenda);
+        GroupEndings endings = new GroupEndings(alerts, view, likely, groupAgenda, evidence);
         List.of(notifications, outages, several, guesses, groupAgenda, endings, guard, releases, suppressor)
                 .forEach(alerts::addFollower);
 

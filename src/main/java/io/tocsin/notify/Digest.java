@@ -176,7 +176,10 @@ public record Digest(List<Notification> notifications, Instant at) {
         // alerts that would read the same are counted
         List<String> named = notifications.stream()
                 .limit(NAMED)
-                .map(one -> Text.cut(NotificationText.brief(one.alert(), zone), BRIEF))
+                .map(one -> {
+                    String said = Text.cut(NotificationText.brief(one.alert(), zone), BRIEF);
+                    return one.alert().open() ? said : Headline.quoted(said);
+                })
                 .distinct()
                 .limit(NAMED_BRIEFLY)
                 .toList();

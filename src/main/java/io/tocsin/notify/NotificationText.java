@@ -13,6 +13,7 @@ import io.tocsin.model.Incident;
 import io.tocsin.model.Limit;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Notification;
+import io.tocsin.model.PageAlert;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
@@ -142,15 +143,26 @@ public final class NotificationText {
                         .filter(any -> notification.reason() != Reason.DURING_MAINTENANCE)
                         .map(back -> "Resolved: " + back + when(notification))
                         .orElseGet(() -> (alert.hasEndedUnconfirmed() ? "Closed unconfirmed" : "Resolved")
-                                + when(notification) + ": " + headline);
+                                + (isAwaitedEnd(notification) ? " too" : when(notification)) + ": " + headline);
             default -> headline;
         };
     }
 
     private static Headline.Parts parts(Notification notification) {
+        Alert alert = notification.alert();
+        if (isAwaitedEnd(notification) && Headline.back(alert).isEmpty()) {
+            String named = Headline.quoted(EffectsText.of(alert, null));
+            return new Headline.Parts(named, "", named);
+        }
+        return notification.change() == ChangeKind.RESOLVED ? Headline.pastParts(alert) : Headline.parts(alert);
+    }
+
+    /** Its reader knows the alert only by the few words in the end of another one, so figures would read as news. */
+    private static boolean isAwaitedEnd(Notification notification) {
         return notification.change() == ChangeKind.RESOLVED
-                ? Headline.pastParts(notification.alert())
-                : Headline.parts(notification.alert());
+                && notification.reason() == Reason.CONSEQUENCES
+                && notification.first()
+                && !notification.alert().hasEndedUnconfirmed();
     }
 
     /** What is wrong, and where, whatever has changed: {@code n1: db is unhealthy}. */
@@ -167,10 +179,11 @@ public final class NotificationText {
         return Stream.concat(Stream.of(text), more).collect(Collectors.joining(". "));
     }
 
-    /** The same as short as a {@link #title}, and in the past tense once the alert is over. */
+    /** The same as short as a {@link #title}. */
     public static String brief(Alert alert, ZoneId zone) {
-        Headline.Parts parts = alert.open() ? Headline.parts(alert) : Headline.pastParts(alert);
-        return isTest(alert) ? plainTitle(alert) : TimeText.in(parts.title(), zone, alert.updatedAt());
+        return isTest(alert)
+                ? plainTitle(alert)
+                : TimeText.in(Headline.parts(alert).title(), zone, alert.updatedAt());
     }
 
     /** The same as long as the alert lives, for the subject of a thread. */
@@ -219,7 +232,7 @@ public final class NotificationText {
             return alert.message().lines().toList();
         }
         List<String> lines = new ArrayList<>();
-        lines.add(Text.cut(belowTitle(notification), MESSAGE));
+        lines.add(belowTitle(notification));
         boolean over = notification.change() == ChangeKind.RESOLVED && alert.resolution() != null;
         if (!over) {
             lines.addAll(EffectsText.lines(alert));
@@ -290,11 +303,11 @@ public final class NotificationText {
     private static String belowTitle(Notification notification) {
         Alert alert = notification.alert();
         Headline.Parts parts = parts(notification);
-        return notification.change() == ChangeKind.RESOLVED
-                        && Headline.back(alert).isPresent()
-                        && !parts.rest().isEmpty()
-                ? "The fault was: " + parts.rest()
-                : rest(parts, alert);
+        if (notification.change() != ChangeKind.RESOLVED || parts.rest().isEmpty() || PageAlert.is(alert)) {
+            return Text.cut(rest(parts, alert), MESSAGE);
+        }
+        String said = Text.cut(parts.rest(), MESSAGE);
+        return Headline.back(alert).isPresent() ? "The fault was: " + said : "It said: " + Headline.quoted(said);
     }
 
     private static String sentence(String text) {

@@ -142,6 +142,9 @@ final class OrdinaryIncidents {
                         .then("8m", SEARCH_FAILS, "It is started, but a third of all requests still fail.")
                         .repaired("Those are repaired too.")
                         .rings(2),
+                named("repair-between-scrapes")
+                        .then("485s", APPLICATION_DOWN, "The application crashes.")
+                        .repaired("It is started, so the next scrape of lb still counts some failures."),
                 named("repair-for-a-minute")
                         .then("6m", APPLICATION_DOWN, "The application crashes.")
                         .then("1m", HEALTHY, "It is started.")

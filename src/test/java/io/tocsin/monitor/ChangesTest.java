@@ -183,6 +183,15 @@ class ChangesTest {
     }
 
     @Test
+    void restartCountsForFiveMinutes() {
+        fixture.put(10, startedAt("lb", "haproxy_process_start_time_seconds", 10, 0));
+        fixture.put(550, startedAt("lb", "redis_start_time_seconds", 550, 545));
+        fixture.put(840, metric("lb", "errors", 840, 5));
+
+        assertThat(line("errors")).isEqualTo("Before this: Redis started at 00:09 UTC");
+    }
+
+    @Test
     void changeCountsForHalfAnHourAndNotAfterTheAlert() {
         report(0, "too old", "db-1");
         report(2, "just in time", "db-1");

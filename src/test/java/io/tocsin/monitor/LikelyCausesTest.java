@@ -33,7 +33,7 @@ class LikelyCausesTest extends SharedRulesFixture {
             rule "a metric is up"
             when $m : Metric(value > 0)
             then insertLogical(Finding.of($m.name(), $m.node()).critical($m.name() + " is down, or so")
-                .holdFor(($m.value() > 1 ? 25 : 0) + "s").quietFor("0s")); end
+                .holdFor(($m.value() > 1 ? 25 : 0) + "s").quietFor(($m.name().equals("cache") ? 90 : 0) + "s")); end
 
             rule "a fault explains those that depend on it" @likely @wait_after_cause(3m)
             when $a : Alert($n : node) Dependency(node == $n, $up : upstream) $cause : Alert(node == $up)
@@ -254,13 +254,25 @@ class LikelyCausesTest extends SharedRulesFixture {
     }
 
     @Test
+    void onlyAReadingWellAfterTheRepairProvesThatSomethingIsNotBack() {
+        send(0, "cache", AT_ONCE, "");
+        send(1, "site", AT_ONCE, "cache-1");
+        for (int second = 10; second <= 100; second += 15) {
+            fixture.put(second, reading(second, "cache", 0, ""), reading(second, "site", AT_ONCE, "cache-1"));
+        }
+
+        assertThat(GroupLink.of(fixture.resolved().get(0).alert()).afterword())
+                .startsWith("Not back yet: site is down on site-1");
+    }
+
+    @Test
     void repairIsToldWithWhatStillFails() {
         send(0, "db", AT_ONCE, "");
         send(1, "site", AT_ONCE, "db-1");
         fixture.acknowledge(5, fixture.alert("db").id(), null);
         send(10, "db", 0, "");
         assertThat(GroupLink.of(fixture.resolved().get(0).alert()).afterword())
-                .startsWith("Not back yet: site is down on site-1");
+                .startsWith("Too early to tell if this is over too: \"site is down on site-1\"");
 
         fixture.restart(20);
         fixture.advance(190);

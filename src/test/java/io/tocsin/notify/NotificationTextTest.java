@@ -153,37 +153,40 @@ class NotificationTextTest {
     }
 
     @Test
-    void endIsToldInThePastTense() {
+    void endQuotesWhatTheAlertSaid() {
         Alert over = deadSwitch()
                 .state(AlertState.RESOLVED)
                 .resolution(new Resolution(AT.plusSeconds(60), "back to normal", null))
                 .alert();
         assertThat(shown(notification(over, ChangeKind.RESOLVED, null, "back to normal")))
-                .isEqualTo("Resolved after 1 minute: switch sw1 may have been down\n"
-                        + "HOST and web-2.vie.example.org could not be reached\nBack to normal");
+                .isEqualTo("Resolved after 1 minute: \"switch sw1 may be down\"\n"
+                        + "It said: \"HOST and web-2.vie.example.org cannot be reached\"\nBack to normal");
     }
 
     @Test
-    void bothVerbsOfAMessageAreInThePastTense() {
+    void endTurnsNoRiskIntoAFact() {
+        String risk = "PostgreSQL cannot archive its WAL, so backups are incomplete and the disk fills";
+
+        assertThat(titleOfEnd(risk)).isEqualTo("Resolved after 1 minute: \"n1: " + risk + "\"");
         assertThat(titleOfEnd("Redis is down, or refuses its exporter"))
                 .isEqualTo("Resolved: Redis is back on n1 after 1 minute");
-        assertThat(titleOfEnd("RabbitMQ is short of disk space, and blocks publishers"))
-                .endsWith("RabbitMQ was short of disk space, and blocked publishers");
-        assertThat(titleOfEnd("12 blocks are bad")).endsWith("12 blocks were bad");
     }
 
     @Test
-    void theEndOfAnAlertNeverMixesTwoTenses() {
-        assertThat(titleOfEnd("there is no power, and the battery is empty"))
-                .endsWith("there was no power, and the battery was empty");
-        assertThat(titleOfEnd("it is stuck, has no master, or refuses its exporter"))
-                .endsWith("it was stuck, had no master, or refused its exporter");
-        assertThat(titleOfEnd("Redis has reached maxmemory, and refuses writes"))
-                .endsWith("Redis had reached maxmemory, and refused writes");
-        assertThat(titleOfEnd("the disk is 96 % full, so shards leave it"))
-                .endsWith("the disk was 96 % full, so shards left it");
-        assertThat(titleOfEnd("the disk is full, so shards flee")).endsWith("the disk is full, so shards flee");
-        assertThat(titleOfEnd("it contains \"sorry, it is gone\"")).endsWith("it contained \"sorry, it is gone\"");
+    void consequencesThatOnlyRepeatTheirCauseInOtherTermsAreLeftOut() {
+        Map.of(
+                        "program_unresponsive",
+                        List.of(
+                                "health_check_failed n1/redis",
+                                "health_check_timeout n1/redis",
+                                "check_silent n1/redis"),
+                        "redis_memory_full",
+                        List.of("redis_work_stopped n1"),
+                        "memory_leak",
+                        List.of("memory_usage n1"))
+                .forEach((type, names) -> assertThat(shown(
+                                fired(alert(type, "n1", "it fails").alert().in(new Incident("1", names, 0)))))
+                        .doesNotContain("Also affected"));
     }
 
     private static String titleOfEnd(String message) {
@@ -289,8 +292,9 @@ class NotificationTextTest {
                 .isEqualTo(
                         "Resolved: shop is back after 8 minutes\nThe fault was: status 502 from https://shop\nBack to normal");
         assertThat(shown(siteEnded("shop", Resolution.Basis.RULES)))
-                .isEqualTo("Closed unconfirmed after 8 minutes: shop was down\nStatus 502 from https://shop\n"
-                        + "The rules were changed, and nothing has confirmed a repair");
+                .isEqualTo(
+                        "Closed unconfirmed after 8 minutes: \"shop is down\"\nIt said: \"status 502 from https://shop\"\n"
+                                + "The rules were changed, and nothing has confirmed a repair");
     }
 
     @Test
@@ -302,7 +306,7 @@ class NotificationTextTest {
         assertThat(both.lines(ZoneOffset.UTC))
                 .extracting(Digest.Line::text)
                 .containsExactly(
-                        "ℹ️ Closed unconfirmed after 8 minutes: blog was down: status 502 from https://blog (the rules were changed)",
+                        "ℹ️ Closed unconfirmed after 8 minutes: \"blog is down: status 502 from https://blog\" (the rules were changed)",
                         "✅ Resolved: shop is back after 8 minutes");
     }
 

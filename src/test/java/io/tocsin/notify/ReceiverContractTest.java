@@ -135,7 +135,7 @@ class ReceiverContractTest {
         assertThat(receiver.skips(missed).isPresent())
                 .isEqualTo(receiver.getClass().getPackage().equals(PagerDutySettings.class.getPackage()));
         assertThat(NotificationText.title(missed))
-                .isEqualTo("Resolved during maintenance backup: n1: memory was at 96 %");
+                .isEqualTo("Resolved during maintenance backup: \"n1: memory at 96 %\"");
     }
 
     @ParameterizedTest

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds what reads badly in the message of a default alert, as people get it at its beginning and at its end. */
+/** Finds what reads badly in the message of a default alert. */
 final class MessageLint {
     private static final Pattern FIRED =
             Pattern.compile("(?:critical|warning) ([a-z0-9_]+) .*?: (.*?)(?: \\(back after .*)?");
@@ -39,8 +39,6 @@ final class MessageLint {
             "\\b(?:at|is|limit|takes|has|for|by|wait) -?[\\d.]++(?:$|,| \\(| (?:left|behind|ago|old|full|for)\\b)");
     private static final Pattern AWKWARD =
             Pattern.compile("at least 100 %|(?<!\\S)1 (?!is\\b|has\\b)[a-z]{2,}s\\b|\\bnull\\b|NaN|[{}]");
-    private static final Pattern PRESENT =
-            Pattern.compile("\\b(?:is|are|has|cannot|does|fails|keeps|refuses|hangs|waits|takes)\\b");
 
     private MessageLint() {}
 
@@ -68,17 +66,11 @@ final class MessageLint {
         AlertBuilder alert = AlertBuilder.of(new AlertKey("default", type, "n1"), Instant.EPOCH)
                 .says(Severity.CRITICAL, message);
         String said = Headline.retold(alert.state(AlertState.FIRING).alert(), message);
-        Headline.Parts end = Headline.pastParts(alert.state(AlertState.RESOLVED).alert());
-        String past = end.title() + " " + end.rest();
         return Map.of(
                         "a raw name",
                                 IDENTIFIER.matcher(said).results().anyMatch(name -> !NO_METRICS.contains(name.group())),
                         "a figure without its unit", WITHOUT_UNIT.matcher(said).find(),
-                        "an awkward figure", AWKWARD.matcher(said).find(),
-                        "the present tense at its end",
-                                PRESENT.matcher(past).find()
-                                        || end.line().equals(Headline.of(alert.alert()))
-                                                && !said.matches(".*(?:ed|was|went|ran|lost)\\b.*"))
+                        "an awkward figure", AWKWARD.matcher(said).find())
                 .entrySet()
                 .stream()
                 .filter(Map.Entry::getValue)

@@ -18,9 +18,11 @@ import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.causes.LikelyLinks;
 import io.tocsin.monitor.coverage.ResponseCoverage;
 import io.tocsin.monitor.coverage.SeveralNodes;
+import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.silence.SilenceIndex;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -32,20 +34,26 @@ import java.util.stream.Stream;
 
 /**
  * Makes the last message about a fault a true one. When Redis is back before its site, the resolution of Redis says "Not back yet: shop
- * fails". Whoever has read that is told when the last of those alerts is back, although it has had no message of its own.
+ * fails", or without a reading since the repair, that it is too early to tell. Whoever has read that is told when the last of those alerts is back, although it has had no message of its own.
  */
 public final class GroupEndings implements AlertFollower {
+    /** A rate that is read within this time of a repair may still count failures from before it. */
+    private static final Duration ONE_SCRAPE = Duration.ofMinutes(1);
+
     private final AlertRegistry alerts;
     private final SessionView session;
     private final LikelyLinks links;
     private final GroupAgenda agenda;
+    private final AlertEvidence evidence;
 
     /** For the alerts of one cluster. */
-    public GroupEndings(AlertRegistry alerts, SessionView session, LikelyLinks links, GroupAgenda agenda) {
+    public GroupEndings(
+            AlertRegistry alerts, SessionView session, LikelyLinks links, GroupAgenda agenda, AlertEvidence evidence) {
         this.alerts = alerts;
         this.session = session;
         this.links = links;
         this.agenda = agenda;
+        this.evidence = evidence;
     }
 
     @Override
@@ -53,7 +61,7 @@ public final class GroupEndings implements AlertFollower {
         if (isEndTold(life)) {
             uncover(life);
         }
-        return namingWhatFails(tellingOnlyIfLast(life));
+        return namingWhatFails(tellingOnlyIfLast(life), now);
     }
 
     /** A follower that has only been named in the messages of others ends without a word. */
@@ -131,7 +139,7 @@ public final class GroupEndings implements AlertFollower {
     }
 
     /** Has the resolution of an alert name the critical alerts of its fault that still fail, so that it does not read as the end of all. */
-    private Life namingWhatFails(Life life) {
+    private Life namingWhatFails(Life life, Instant now) {
         List<Life> unheard = releasedUnheard(life.alert());
         if (life.alert().firedAt() == null
                 || unheard.isEmpty()
@@ -180,10 +188,18 @@ public final class GroupEndings implements AlertFollower {
         boolean waits = agenda.dependents(life.alert().id()).stream()
                 .anyMatch(one -> pagesAfter(one, life) && failing.contains(one));
         // the servers that an outage has named already say more than the sites on them
-        String text = Objects.requireNonNullElseGet(
-                life.link().afterword(),
-                () -> EffectsText.notBack(failing.stream().map(Life::alert).toList(), life.alert()));
+        String text = Objects.requireNonNullElseGet(life.link().afterword(), () -> afterword(failing, life, now));
         return life.with(life.link().endingWith(waits ? text + ". You are notified again if that lasts" : text));
+    }
+
+    private String afterword(List<Life> failing, Life ended, Instant now) {
+        Life first = failing.get(0);
+        Instant repaired = Objects.requireNonNullElse(ended.tracking().normalSince(), now);
+        Instant proof = EffectsText.isAboutAProbe(first.alert()) ? repaired : repaired.plus(ONE_SCRAPE);
+        List<Alert> named = failing.stream().map(Life::alert).toList();
+        return ended.alert().hasEndedUnconfirmed() || evidence.confirmedSince(first, proof, Duration.ZERO)
+                ? EffectsText.notBack(named, ended.alert())
+                : EffectsText.notKnownToBeBack(named, ended.alert());
     }
 
     /** The consequences whose release will not reach the readers of their cause, as they are acknowledged or the hours of their row have ended. */

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -28,6 +27,9 @@ import java.util.function.Function;
 public final class RecentChanges {
     /** How long before the beginning of an alert a change counts. */
     private static final Duration BEFORE = Duration.ofMinutes(30);
+
+    /** The same for the restart of a service. Those are routine, and one that does harm does so at once. */
+    private static final Duration RESTARTED_BEFORE = Duration.ofMinutes(5);
 
     @Limit("recent changes of a node")
     private static final int MOST_OF_NODE = 20;
@@ -116,21 +118,23 @@ public final class RecentChanges {
             return life;
         }
         boolean again = worsened && now.isAfter(alert.firedAt().plus(Incident.ONE_OUTAGE));
-        Instant from = Collections.max(
-                List.of((again ? now : alert.since()).minus(BEFORE), now.minus(ClusterSnapshot.RECENT)));
+        Instant began = again ? now : alert.since();
         Instant until = worsened ? now : alert.firedAt();
         Collection<String> nodes = alert.node() == null ? nodesOf.apply(alert) : List.of(alert.node());
-        List<Change> changes = ChangesBefore.select(
-                nodes.stream().map(node -> between(node, from, until, alert)).toList());
+        List<Change> changes = ChangesBefore.select(nodes.stream()
+                .map(node -> before(node, began, until, now, alert))
+                .toList());
         // a warning that turns critical after hours still began with the deploy
         return changes.isEmpty() && (again || nodes.isEmpty()) || changes.equals(ChangesBefore.of(alert))
                 ? life
                 : life.with(ChangesBefore.named(alert, changes));
     }
 
-    private List<Change> between(String node, Instant from, Instant until, Alert except) {
+    private List<Change> before(String node, Instant began, Instant until, Instant now, Alert except) {
         return byNode.getOrDefault(node, List.of()).stream()
-                .filter(one -> !one.at().isBefore(from) && !one.at().isAfter(until))
+                .filter(one -> !one.at().isBefore(began.minus(one.isRestart() ? RESTARTED_BEFORE : BEFORE)))
+                .filter(one -> !one.at().isBefore(now.minus(ClusterSnapshot.RECENT))
+                        && !one.at().isAfter(until))
                 .filter(one -> !one.alertId().equals(except.id()))
                 .toList();
     }

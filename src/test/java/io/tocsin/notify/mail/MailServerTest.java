@@ -107,7 +107,7 @@ class MailServerTest {
                 .contains("Value: 96 % (max 85 %)", "Open in Tocsin: http://127.0.0.1:8626/#/alerts/");
         assertThat(part(resolved, 0))
                 .contains(
-                        "✅", "Resolved after 5 minutes: n1: memory was at 96 %", "A fresh reading is below the limit");
+                        "✅", "Resolved after 5 minutes: \"n1: memory at 96 %\"", "A fresh reading is below the limit");
         assertThat(fired.getSentDate().toInstant()).isEqualTo(SampleNotifications.T0);
     }
 

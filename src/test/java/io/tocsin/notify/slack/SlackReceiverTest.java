@@ -162,7 +162,10 @@ class SlackReceiverTest {
         assertThat(blocks(0)).contains("Acknowledged by anna: n1: memory at 96 %", "on it");
         deliver(SampleNotifications.notification("slack", "n1", 3, ChangeKind.RESOLVED));
         assertThat(blocks(1))
-                .contains("\"color\":\"good\"", "✅ Resolved after 5 minutes: n1", "A fresh reading is below the limit");
+                .contains(
+                        "\"color\":\"good\"",
+                        "✅ Resolved after 5 minutes: \\\"n1",
+                        "A fresh reading is below the limit");
     }
 
     @Test
