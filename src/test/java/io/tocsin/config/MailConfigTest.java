@@ -54,6 +54,12 @@ class MailConfigTest {
     }
 
     @Test
+    void relayWithoutALogInNeedsNoEncryption() throws Exception {
+        MailSettings mail = mail(load("server: \"relay:25\", encryption: none, from: a@b.org, to: c@d.org"));
+        assertThat(mail.server().encryption()).isEqualTo(Encryption.NONE);
+    }
+
+    @Test
     void microsoft365NeedsATenantInPlaceOfThePassword() throws Exception {
         String receiver = "server: \"smtp.office365.com:587\", from: a@b.org, to: [c@d.org], user: a@b.org, ";
         assertThat(load(receiver + "password: p").warnings().toString()).contains("replace it by oauth");
@@ -76,7 +82,7 @@ class MailConfigTest {
             from: a@b.org                    | .server: is missing; write host:port of the mail server, such as smtp.example.org:587
             server: mx                       | .server: is not host:port; write the port too, such as smtp.example.org:587
             server: "mx:25", encryption: ssl | .encryption: unknown value ssl; allowed: starttls, tls, none
-            server: "mx:25", encryption: none | .encryption: none is allowed for loopback addresses only; write starttls or tls
+            server: "mx:25", encryption: none, user: u | .encryption: none would send the log-in to another host unencrypted
             server: "mx:25", ca: none.pem    | .ca: names a file that does not exist or cannot be read; it must be a PEM file
             password: p                      | .user: is missing; a password needs one
             user: u                          | .password: is missing; write it, or name a file in password_file

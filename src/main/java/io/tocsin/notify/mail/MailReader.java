@@ -33,7 +33,7 @@ final class MailReader {
         entry.parsedBy("from", MailReader::address).parsedBy("to", MailReader::address);
         entry.byDefault("job_output", true);
         if (entry.<Boolean>value("allow_http") && !entry.has("oauth")) {
-            entry.warning("allow_http", "has no effect without oauth; mail to another host is always encrypted");
+            entry.warning("allow_http", "has no effect without oauth; for a relay without TLS, write encryption: none");
         }
         MailSettings mail =
                 keys.with("server", server(entry)).with("login", login(entry)).build(MailSettings.class);
@@ -57,8 +57,10 @@ final class MailReader {
                 .with("host", place.host())
                 .with("port", place.port())
                 .build(Server.class);
-        if (server.encryption() == Encryption.NONE && entry.isValid("server") && !here) {
-            entry.problem("encryption", "none is allowed for loopback addresses only; write starttls or tls");
+        if (server.encryption() == Encryption.NONE && entry.isValid("server") && !here && entry.has("user")) {
+            entry.problem(
+                    "encryption",
+                    "none would send the log-in to another host unencrypted; write starttls or tls, or leave user out");
         }
         return server;
     }

@@ -41,7 +41,7 @@ public record MailSettings(
         STARTTLS,
         /** Encrypted from the start; port 465. */
         TLS,
-        /** Not at all; for a server on this host. */
+        /** Not at all; for a server on this host, or a relay without a log-in. */
         NONE
     }
 

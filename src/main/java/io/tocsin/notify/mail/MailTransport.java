@@ -35,6 +35,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
@@ -56,7 +57,17 @@ final class MailTransport {
 
     private static final String NONE_ACCEPTED = "no recipient addresses were accepted";
 
+    /**
+     * Servers may refuse the sender as late as at a recipient or at the end of the message, and Microsoft 365 does so with the status
+     * of a mailbox. The codes are those of RFC 3463 and RFC 7505 for a sender, and Microsoft's for sending as somebody else.
+     */
+    private static final Pattern OF_SENDER = Pattern.compile(
+            "^\\d{3}[ -]5\\.(?:1\\.[78]|7\\.27|7\\.60)\\b|SendAsDenied|STOREDRV\\.Submission"
+                    + "|sender (?:address rejected|rejected|verify failed)|\\bfrom address",
+            Pattern.CASE_INSENSITIVE);
+
     private final Server server;
+    private final String sender;
     private final Vertx vertx;
     private final FencingCheck fence;
 
@@ -86,6 +97,7 @@ final class MailTransport {
 
     MailTransport(Connector connector, MailSettings settings, FencingCheck fence, Supplier<Instant> now) {
         this.server = settings.server();
+        this.sender = settings.from().mail();
         this.vertx = new ConnectorVertx(connector, CONNECT);
         this.fence = fence;
         this.login = settings.login();
@@ -234,8 +246,14 @@ final class MailTransport {
                 tokens.forget();
             }
             String advice = advice(refusal.getReplyCode(), answer);
-            // all advice is about the log-in
-            boolean ofAccount = !advice.isEmpty() || text.startsWith("sender address not accepted");
+            if (advice.isEmpty()
+                    && (text.startsWith("sender address not accepted")
+                            || OF_SENDER.matcher(answer).find())) {
+                advice = "; the server refuses the sender " + sender
+                        + ": check from, and that the account may send as that address";
+            }
+            // all advice is about the log-in or the sender
+            boolean ofAccount = !advice.isEmpty();
             // the status codes of an address and of a mailbox, RFC 3463
             boolean ofAddress = answer.matches("\\d{3}[ -]5\\.[12]\\..*");
             Fault fault = ofAccount ? Fault.ACCOUNT : ofAddress ? Fault.ADDRESS : Fault.REFUSAL;
@@ -245,7 +263,8 @@ final class MailTransport {
         }
         if (text.startsWith("STARTTLS required")) {
             return new DeliveryResult.GiveUp(
-                    "the server offers no STARTTLS; set encryption to tls if its port is encrypted from the start",
+                    "the server offers no STARTTLS; set encryption to tls if its port is encrypted from the start"
+                            + (login == null ? ", or to none for a relay without TLS" : ""),
                     true);
         }
         if (text.startsWith("login is required")) {

@@ -12,7 +12,7 @@ kinds:
          invalid: "is not host:port; write the port too, such as smtp.example.org:587"}
       encryption:
         {one_of: [starttls, tls, none], example: starttls, otherwise: "tls for port 465, none on loopback, else starttls",
-         invalid: "unknown value {value}; allowed: {allowed}", about: none on loopback only}
+         invalid: "unknown value {value}; allowed: {allowed}", about: none to another host only without user}
       ca: {type: pem, example: secrets/mail-ca.pem, otherwise: those that Java trusts, about: authorities of the server}
       user: {example: tocsin, about: account at the server}
       password: {secret: true, about: of user}

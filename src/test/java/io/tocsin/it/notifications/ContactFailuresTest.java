@@ -287,12 +287,12 @@ class ContactFailuresTest {
 
     @Test
     void refusedSenderOfMailIsOneAlertAndMarksNobody() throws Exception {
-        smtp.answer("MAIL", "550 5.7.1 sender is not allowed");
+        smtp.answer(".", "554 5.2.252 SendAsDenied");
         start("ann: {ways: [], receivers: [ann-mail]}", "bob: {ways: [], receivers: [bob-mail]}");
         notify("ann");
         notify("bob");
         assertThat(awaitFailure("mail/service", "warning").getString("message"))
-                .contains("ann-mail, bob-mail", "sender is not allowed");
+                .contains("ann-mail, bob-mail", "SendAsDenied", "refuses the sender t@example.org: check from");
         assertNobodyIsMarked("ann", "bob");
     }
 

@@ -90,6 +90,26 @@ class MailReceiverTest {
     }
 
     @Test
+    void refusalOfTheSenderIsNoFaultOfTheRecipientWheneverItComes() throws Exception {
+        for (List<String> refusal : List.of(
+                List.of("MAIL", "550 5.7.1 not allowed"),
+                List.of("RCPT", "550 5.1.0 <tocsin@example.org>: Sender address rejected: User unknown"),
+                List.of("RCPT", "550 5.1.8 Access denied, bad outbound sender"),
+                List.of(".", "554 5.2.252 SendAsDenied; a@example.org not allowed to send as tocsin@example.org"),
+                List.of(".", "554 5.2.2 mailbox full; STOREDRV.Submission.Exception:QuotaExceededException"),
+                List.of(".", "550 5.7.60 SMTP; Client does not have permissions to send as this sender"))) {
+            FakeSmtp server = FakeSmtp.start(vertx);
+            server.answer(refusal.get(0), refusal.get(1));
+
+            assertThat(deliver(settings(plain(server.port()), null, "ann@example.org"), FIRED))
+                    .isEqualTo(new DeliveryResult.GiveUp(
+                            refusal.get(1) + "; the server refuses the sender tocsin@example.org: check from,"
+                                    + " and that the account may send as that address",
+                            ReceiverHealth.Fault.ACCOUNT));
+        }
+    }
+
+    @Test
     void temporaryErrorsAreRetriedAndPermanentOnesAreNot() throws Exception {
         FakeSmtp server = FakeSmtp.start(vertx);
         MailSettings settings = settings(plain(server.port()), null, "ann@example.org");
