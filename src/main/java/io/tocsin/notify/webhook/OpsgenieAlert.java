@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 
 /** The fields of an alert at Opsgenie, within the limits of https://docs.opsgenie.com/docs/alert-api. */
 final class OpsgenieAlert {
+    /** The optional names below {@code fields} that it reads. */
+    static final List<String> FIELDS = List.of("responders", "tags", "priority");
+
     private static final int MESSAGE = 130;
     private static final int DETAILS = 8_000;
     private static final int DETAIL = 500;

@@ -14,6 +14,7 @@ import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.RecordBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The receivers of type {@code webhook}. */
@@ -47,7 +48,19 @@ public final class WebhookKind implements ReceiverType<WebhookSettings> {
             entry.problem("phone_url", "needs ack_topic or ack_topic_file");
         }
         entry.section("fields").skipRest();
-        return keys.build(WebhookSettings.class);
+        WebhookSettings webhook = keys.build(WebhookSettings.class);
+        if (webhook.url() != null) {
+            EndingServices.warning(webhook.url().reveal()).ifPresent(text -> entry.warning("url", text));
+        }
+        Set<String> read = webhook.fieldsRead();
+        webhook.fields().keySet().stream()
+                .filter(name -> !read.contains(name))
+                .sorted()
+                .forEach(name -> entry.warning(
+                        "fields",
+                        "no template reads " + name + ", so it is not sent"
+                                + (read.isEmpty() ? "" : "; this receiver reads " + String.join(", ", read))));
+        return webhook;
     }
 
     @Override

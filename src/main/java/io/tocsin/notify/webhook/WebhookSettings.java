@@ -15,7 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -54,6 +58,8 @@ public record WebhookSettings(
         GroupSettings grouping,
         ButtonSettings button)
         implements ReceiverSettings {
+    private static final Pattern FIELD = Pattern.compile("\\{\\{[{#^&]?\\s*+fields\\.([^\\s{}]++)");
+
     /**
      * Limits that the configuration sets; null for that of the preset.
      *
@@ -231,6 +237,24 @@ public record WebhookSettings(
         return Stream.concat(templates, inHeaders)
                 .anyMatch(template ->
                         template != null && (template.contains("answer_link") || template.contains("runbook_link")));
+    }
+
+    /** The names below {@code fields} that its service or one of its templates reads, sorted. */
+    Set<String> fieldsRead() {
+        Preset service = Preset.of(preset);
+        Set<String> read = new TreeSet<>(service.fields().keySet());
+        read.addAll(keepsIncidents() ? OpsgenieAlert.FIELDS : List.of());
+        Stream.of(
+                        Stream.of(body == null ? service.body() : body, wording.title(), wording.text()),
+                        service.headers().values().stream(),
+                        headers.values().stream().map(Secret::reveal),
+                        // the tags and the priority of Opsgenie are templates themselves
+                        fields.values().stream().map(Secret::reveal))
+                .flatMap(some -> some)
+                .filter(Objects::nonNull)
+                .flatMap(template -> FIELD.matcher(template).results())
+                .forEach(found -> read.add(found.group(1)));
+        return read;
     }
 
     /** The mistakes in templates and fields; a plain message would be sent instead. */

@@ -1,9 +1,11 @@
-# Microsoft Teams, a workflow that posts adaptive cards of at most 28 KB; a RichTextBlock reads no Markdown
+# Microsoft Teams, a workflow that posts adaptive cards of at most 28 KB; a RichTextBlock reads no Markdown, and
+# summary is for the preview on a phone
 content_type: application/json
 format: plain
 body: |
   {
     "type": "message",
+    "summary": "{{emoji}} {{title}}",
     "attachments": [{
       "contentType": "application/vnd.microsoft.card.adaptive",
       "contentUrl": null,
@@ -26,6 +28,7 @@ body: |
 fallback: |
   {
     "type": "message",
+    "summary": "{{emoji}} {{title}}",
     "attachments": [{
       "contentType": "application/vnd.microsoft.card.adaptive",
       "content": {

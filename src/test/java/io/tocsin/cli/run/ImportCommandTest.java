@@ -419,6 +419,25 @@ class ImportCommandTest {
     }
 
     @Test
+    void endingServicesAreNamedAndARelayAndATopicAreKept() throws Exception {
+        var result = importText("""
+                route: {receiver: teams}
+                receivers:
+                - {name: teams, msteams_configs: [{webhook_url: "https://acme.webhook.office.com/hush"}]}
+                - {name: genie, opsgenie_configs: [{api_key: hush-key}]}
+                - {name: chat, telegram_configs: [{bot_token: hush, chat_id: -100, message_thread_id: 13}]}
+                - {name: mail, email_configs: [{smarthost: "relay:25", require_tls: false, from: a@b.org, to: c@d.org}]}
+                """);
+        assertThat(result.out())
+                .contains("retiring the connectors of Teams", "5 April 2027")
+                .doesNotContain("hush", "require_tls", "message_thread_id");
+        assertThat(configured("config/tocsin.yaml")).hasSize(5);
+        assertThat(written("config/tocsin.yaml"))
+                .containsPattern("encryption: \"?none")
+                .containsPattern("message_thread_id: \"?13");
+    }
+
+    @Test
     void templateWithThousandsOfBlanksIsTranslated() throws IOException {
         String blanks = " ".repeat(3000);
         importText("route: {receiver: a}¶receivers:¶- name: a¶  slack_configs:¶  - api_url: https://hooks.example/a¶"

@@ -60,6 +60,8 @@ class PresetTest {
                 Map.of(
                         "chat",
                         Secret.of("-100123"),
+                        "message_thread_id",
+                        Secret.of("13"),
                         "token",
                         Secret.of("SECRETMARK"),
                         "room",
@@ -73,6 +75,17 @@ class PresetTest {
                 delivery.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
         assertThat(outcome.text()).doesNotContain("SECRETMARK");
         return outcome;
+    }
+
+    @Test
+    void telegramPostsInTheTopicOfAGroup(Vertx vertx) throws Exception {
+        FakeChat chat = FakeChat.start(vertx, () -> now, ChatContract.TELEGRAM);
+        WebhookReceiver receiver = new WebhookReceiver(
+                settings(chat, ChatContract.TELEGRAM, WordingSettings.BUILT_IN),
+                ReceiverServices.of(new Connector(vertx), () -> now));
+        await(receiver.deliver(SampleNotifications.notification("team", "n1", 1, ChangeKind.FIRED)));
+
+        assertThat(chat.received().get(0).json().getString("message_thread_id")).isEqualTo("13");
     }
 
     @ParameterizedTest

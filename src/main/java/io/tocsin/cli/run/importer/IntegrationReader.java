@@ -3,6 +3,7 @@ package io.tocsin.cli.run.importer;
 import io.tocsin.model.FileText;
 import io.tocsin.model.Loopback;
 import io.tocsin.model.Tokens;
+import io.tocsin.notify.webhook.EndingServices;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -73,6 +74,10 @@ final class IntegrationReader {
             draft.put("send_resolved", "false");
         }
         allowHttp();
+        ReceiverDraft.Value url = draft.values().get("url");
+        if (url != null) {
+            EndingServices.warning(url.text()).ifPresent(text -> notes.add(own, text));
+        }
         notes.addUnread(own);
         return draft;
     }
@@ -102,14 +107,20 @@ final class IntegrationReader {
         draft.put("type", "mail");
         SourceNode server = setting("smarthost", "smtp_");
         draft.put("server", server.text(), server);
-        if (!setting("require_tls", "smtp_").flag(true) && !server.text().matches("(localhost|127\\.|\\[::1]).*")) {
-            notes.add(setting("require_tls", "smtp_"), "is not translated; mail to another host is always encrypted");
-        }
+        SourceNode user = setting("auth_username", "smtp_");
         SourceNode implicit = setting("force_implicit_tls", "smtp_");
         if (implicit.isSet()) {
             draft.put("encryption", implicit.flag(false) ? "tls" : "starttls", implicit);
         }
-        SourceNode user = setting("auth_username", "smtp_");
+        SourceNode required = setting("require_tls", "smtp_");
+        boolean hasTls = required.flag(true) || implicit.flag(server.text().endsWith(":465"));
+        if (!hasTls && !server.text().matches("(localhost|127\\.|\\[::1]).*")) {
+            if (user.isSet()) {
+                notes.add(required, "is not translated; a log-in at another host is always encrypted");
+            } else {
+                draft.put("encryption", "none", required);
+            }
+        }
         if (user.isSet()) {
             draft.put("user", user.text(), user);
             put("password", first(secret(own, "auth_password"), () -> secret(global, "smtp_auth_password")));
@@ -280,6 +291,8 @@ final class IntegrationReader {
                 "telegram",
                 new Found(token.text.isEmpty() ? "" : base + "/bot" + token.text + "/sendMessage", token.source));
         put("fields.chat", secret(own, "chat_id"));
+        SourceNode topic = own.get("message_thread_id");
+        draft.put("fields.message_thread_id", topic.text(), topic);
         wording("text", own.get("message"), "telegram.default.message");
         // the preset has its own
         own.get("parse_mode");
