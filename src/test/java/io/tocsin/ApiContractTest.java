@@ -600,12 +600,18 @@ class ApiContractTest {
 
         String expire = "DELETE /api/v1/silences/{id}";
         String path = "/api/v1/silences/" + silence.getString("id");
+        String edit = "POST /api/v1/silences/{id}";
+        String longer = "{\"extend\": true, \"for\": \"1h\", \"created_by\": \"ann\"}";
+        assertDescribed(edit, 200, call("POST", path, longer));
+        assertDescribed(edit, 404, call("POST", "/api/v1/silences/none", longer));
+        examples(edit, path);
         assertDescribed(expire, 400, call("DELETE", path, null));
         assertDescribed(expire, 404, call("DELETE", "/api/v1/silences/none?expired_by=ann", null));
         JsonObject ended = new JsonObject(assertDescribed(expire, 200, call("DELETE", path + "?expired_by=ann", null))
                 .body());
         assertThat(ended.getString("state")).isEqualTo("expired");
         await().until(() -> json(alert).getJsonObject("suppression") == null);
+        assertDescribed(edit, 409, call("POST", path, longer));
         examples(add, "/api/v1/silences");
         examples(preview, "/api/v1/silence-preview");
     }

@@ -5,7 +5,6 @@ import io.tocsin.api.alertmanager.SilenceDocument;
 import io.tocsin.api.alertmanager.StatusDocument;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.monitor.port.Query;
 import io.tocsin.monitor.port.SilenceRequests;
@@ -129,42 +128,34 @@ final class AlertmanagerRoutes {
         caller.auditDetails(String.valueOf(request.getValue("matchers")), caller.detail());
         request.put("created_by", name);
         String former = fields.optional("id", 256);
-        Future<JsonObject> replaced = former == null || former.isEmpty()
-                ? Future.succeededFuture()
-                : find(former).map(old -> changeable(old, caller.scope()));
+        Future<JsonObject> saved = former == null || former.isEmpty()
+                ? silences.add(request, caller.scope())
+                : find(former).compose(old -> replace(old, request, caller.scope()));
         Responses.send(
                 ctx,
-                replaced.compose(old -> add(request, caller.scope())
-                        .compose(added -> (old == null
-                                        ? Future.succeededFuture()
-                                        : silences.expire(old.getString("id"), caller.scope()))
-                                .map(done -> new JsonObject().put("silenceID", added.getString("id"))))));
+                saved.map(silence -> JsonObject.of("silenceID", silence.getString("id")))
+                        .recover(fault -> Future.failedFuture(
+                                Refusals.code(fault) == Failure.INVALID
+                                        ? HttpFault.invalid(SilenceDocument.error(fault.getMessage()))
+                                        : fault)));
+    }
+
+    /** As in Alertmanager, the id of a silence that is over creates a new one, and what the request leaves out is not kept. */
+    private Future<JsonObject> replace(JsonObject old, JsonObject request, AccountScope scope) {
+        if (old.getString("state").equals("expired")) {
+            return silences.add(request, scope);
+        }
+        request.getMap().putIfAbsent("starts_at", Instant.EPOCH.toString());
+        request.getMap().putIfAbsent("comment", "");
+        return silences.edit(old.getString("id"), request.put(SilenceRequests.MAY_PAUSE, true), scope);
     }
 
     private void expireSilence(RoutingContext ctx) {
-        AccountScope scope = Caller.of(ctx).scope();
+        Caller caller = Caller.of(ctx);
         find(ctx.pathParam("id"))
-                .map(silence -> changeable(silence, scope))
-                .compose(silence -> silences.expire(silence.getString("id"), scope))
+                .compose(silence -> silences.expire(silence.getString("id"), caller.name(), caller.scope()))
                 .onSuccess(ended -> Responses.write(ctx, 200, "application/json", Buffer.buffer()))
                 .onFailure(ctx::fail);
-    }
-
-    /** Refuses before an edit adds its new silence, which would otherwise stay beside the old one. */
-    private JsonObject changeable(JsonObject silence, AccountScope scope) {
-        if (!SilenceDocument.id(silence).equals(silence.getString("id"))) {
-            throw new HttpFault(
-                    409,
-                    silence.getString("id")
-                            + " is a maintenance window of the configuration; change it there, under maintenance");
-        }
-        List<LabelMatcher> matchers = silence.getJsonArray("matchers").stream()
-                .map(one -> LabelMatcher.parse(one.toString()))
-                .toList();
-        if (!scope.allowsSilence(matchers, silence.getString("created_by"))) {
-            throw Caller.forbidden(scope.refusalOfSilence(silence.getString("created_by")));
-        }
-        return silence;
     }
 
     private Future<JsonObject> find(String id) {
@@ -177,14 +168,6 @@ final class AlertmanagerRoutes {
 
     private Future<JsonArray> list() {
         return silences.list().map(reply -> reply.getJsonArray("silences"));
-    }
-
-    private Future<JsonObject> add(JsonObject request, AccountScope scope) {
-        return silences.add(request, scope)
-                .recover(fault -> Future.failedFuture(
-                        Refusals.code(fault) == Failure.INVALID
-                                ? HttpFault.invalid(SilenceDocument.error(fault.getMessage()))
-                                : fault));
     }
 
     private static <T> T checked(Supplier<T> reading) {

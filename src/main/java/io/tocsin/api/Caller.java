@@ -156,6 +156,11 @@ final class Caller {
         return identity.name();
     }
 
+    /** That of the account, or the one given to {@link #actingName}; null if there is neither. */
+    String name() {
+        return hasAccount() ? identity.name() : claimed;
+    }
+
     /** As {@link #actingName} with the name in a field of the body, which only an account may omit. */
     String actorIn(BodyFields fields, String field) {
         return actingName(
@@ -170,15 +175,7 @@ final class Caller {
     }
 
     AuditEvent auditEvent(String action, String target, AuditEvent.Outcome outcome, String detail) {
-        return new AuditEvent(
-                hasAccount() ? identity.name() : claimed,
-                hasAccount(),
-                action,
-                target,
-                outcome,
-                detail,
-                client,
-                request);
+        return new AuditEvent(name(), hasAccount(), action, target, outcome, detail, client, request);
     }
 
     /** An audit event about an account that the request names but does not authenticate. */

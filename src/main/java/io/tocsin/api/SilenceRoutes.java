@@ -4,14 +4,16 @@ import io.tocsin.bus.CommandKeys;
 import io.tocsin.monitor.port.SilenceRequests;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
-/** Lists, creates and ends silences; {@code monitor/owner/SilenceVerticle} checks the requests. */
+/** Lists, creates, edits and ends silences; {@code monitor/owner/SilenceVerticle} checks the requests. */
 final class SilenceRoutes {
     private static final CommandKeys KEYS = CommandKeys.SILENCE.with("matchers", "all");
+    private static final int MAX_ID = 256;
     private static final String EXAMPLE =
             "{\"matchers\": [\"node=n3\"], \"for\": \"2h\", \"created_by\": \"ann\", \"message\": \"new disks\"}";
 
@@ -29,6 +31,9 @@ final class SilenceRoutes {
                         .audited("silence"),
                 HttpRoute.post("/api/v1/silence-preview", Access.RESPONDER, this::preview)
                         .checksScope(),
+                HttpRoute.post("/api/v1/silences/:id", Access.RESPONDER, this::edit)
+                        .checksScope()
+                        .audited("edit_silence"),
                 HttpRoute.delete("/api/v1/silences/:id", Access.RESPONDER, this::expire)
                         .parameters("expired_by")
                         .checksScope()
@@ -43,6 +48,16 @@ final class SilenceRoutes {
         Responses.send(ctx, silences.add(silence, caller.scope()));
     }
 
+    private void edit(RoutingContext ctx) {
+        BodyFields fields =
+                BodyFields.of(ctx, KEYS.with("extend"), "{\"extend\": true, \"for\": \"1h\", \"created_by\": \"ann\"}");
+        Caller caller = Caller.of(ctx);
+        JsonObject changes = fields.unchecked().put("created_by", caller.actorIn(fields, "created_by"));
+        changes.remove(SilenceRequests.MAY_PAUSE);
+        Responses.send(
+                ctx, silences.edit(RequestParameters.path(ctx, "id", "silence", MAX_ID), changes, caller.scope()));
+    }
+
     private void preview(RoutingContext ctx) {
         Responses.send(
                 ctx,
@@ -53,10 +68,8 @@ final class SilenceRoutes {
     }
 
     private void expire(RoutingContext ctx) {
-        Responses.send(
-                ctx,
-                silences.expire(
-                        Caller.endedId(ctx, "expired_by", "silence"),
-                        Caller.of(ctx).scope()));
+        String id = Caller.endedId(ctx, "expired_by", "silence");
+        Caller caller = Caller.of(ctx);
+        Responses.send(ctx, silences.expire(id, caller.name(), caller.scope()));
     }
 }

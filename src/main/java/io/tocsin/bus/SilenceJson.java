@@ -23,6 +23,11 @@ public final class SilenceJson {
                 .put("created_by", silence.createdBy())
                 .put("comment", silence.comment())
                 .put("updated_at", Times.text(silence.updatedAt()));
+        if (silence.earlyEnd() != null) {
+            json.put("expired_by", silence.earlyEnd().by())
+                    .put("planned_starts_at", Times.text(silence.earlyEnd().plannedStart()))
+                    .put("planned_ends_at", Times.text(silence.earlyEnd().plannedEnd()));
+        }
         return silence.accountMatchers().isEmpty()
                 ? json
                 : json.put("account_matchers", matchers(silence.accountMatchers()));

@@ -17,7 +17,7 @@ public final class MemberRefresh {
     private static final Duration REPEAT = Duration.ofSeconds(10);
 
     /** In place of a key: all records. Older members send nothing else, and read all whatever they get. */
-    private static final String ALL = "";
+    public static final String ALL = "";
 
     /** How long a change waits for members that do not answer. */
     public static final Duration PATIENCE = Duration.ofMillis(1500);

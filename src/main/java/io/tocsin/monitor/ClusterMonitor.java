@@ -357,6 +357,11 @@ public final class ClusterMonitor implements AutoCloseable {
 
     /** Puts other silences and maintenance windows in force, for open alerts too. */
     public void silence(SilenceIndex silences, Instant at) {
+        // a silence that was extended in time must not end because this monitor hears of that only after its former end
+        SilenceIndex bridged = suppressions().silences().prolongedBy(silences, at);
+        if (bridged != suppressions().silences()) {
+            suppressions().useSilences(bridged, now);
+        }
         advance(at);
         parts.suppressor.useSilences(silences, Cause.COMMAND, now);
         settleLoop.settle(Cause.COMMAND, now);

@@ -104,6 +104,9 @@ final class SettingsCodec {
                 .put("created_by", silence.createdBy())
                 .put("comment", silence.comment())
                 .put("updated_at", silence.updatedAt().toString());
+        if (!silence.createdAt().equals(silence.updatedAt())) {
+            json.put("created_at", silence.createdAt().toString());
+        }
         return silence.accountMatchers().isEmpty()
                 ? json
                 : json.put("account", JsonObject.of("matchers", array(silence.accountMatchers(), SettingsCodec::json)));
@@ -118,7 +121,9 @@ final class SettingsCodec {
                 json.getString("created_by"),
                 json.getString("comment"),
                 instant(json, "updated_at"),
-                json.containsKey("account") ? matchers(json.getJsonObject("account")) : List.of());
+                json.containsKey("account") ? matchers(json.getJsonObject("account")) : List.of(),
+                instant(json, json.containsKey("created_at") ? "created_at" : "updated_at"),
+                null);
     }
 
     private static JsonObject json(LabelMatcher matcher) {

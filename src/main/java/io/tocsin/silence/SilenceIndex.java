@@ -80,6 +80,27 @@ public final class SilenceIndex {
         return new SilenceIndex(silences.with(added, removed), windows);
     }
 
+    /**
+     * The same with those silences of a later index that were stored before one of these has ended, by an instant. It is this very index if
+     * there are none.
+     */
+    public SilenceIndex prolongedBy(SilenceIndex later, Instant at) {
+        Instant lastEnd = silences.stream()
+                .map(one -> one.silence().endsAt())
+                .filter(end -> !end.isAfter(at))
+                .max(Comparator.naturalOrder())
+                .orElse(null);
+        List<Silence> inTime = lastEnd == null
+                ? List.of()
+                : later.silences().stream()
+                        .filter(one -> one.updatedAt().isBefore(lastEnd)
+                                && one.endsAt().isAfter(lastEnd))
+                        .filter(one -> silences.get(one.id()) == null
+                                || !silences.get(one.id()).silence().equals(one))
+                        .toList();
+        return inTime.isEmpty() ? this : with(inTime, List.of());
+    }
+
     /** The same with other maintenance windows. */
     public SilenceIndex withWindows(Collection<MaintenanceSettings> others) {
         return new SilenceIndex(

@@ -6,7 +6,9 @@ import io.tocsin.model.Takeover;
 import io.tocsin.store.kept.ServiceIncident;
 import io.tocsin.store.kept.UsedLink;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,11 +39,22 @@ record RecordTable<T>(
     static final RecordTable<Silence> SILENCES = new RecordTable<>(
             "silence",
             "silence",
-            List.of("id", "matchers", "starts_at", "ends_at", "created_by", "comment", "updated_at"),
+            List.of(
+                    "id",
+                    "matchers",
+                    "starts_at",
+                    "ends_at",
+                    "created_by",
+                    "comment",
+                    "updated_at",
+                    "created_at",
+                    "expired_by",
+                    "planned_starts_at",
+                    "planned_ends_at"),
             "ends_at",
             "ends_at",
             Duration.ofDays(30),
-            one -> List.of(
+            one -> Arrays.asList(
                     one.id(),
                     one.matchers().stream()
                             .map(matcher -> (one.accountMatchers().contains(matcher) ? OF_ACCOUNT : "") + matcher)
@@ -50,7 +63,15 @@ record RecordTable<T>(
                     MicrosColumn.of(one.endsAt()),
                     one.createdBy(),
                     one.comment(),
-                    MicrosColumn.of(one.updatedAt())),
+                    MicrosColumn.of(one.updatedAt()),
+                    MicrosColumn.of(one.createdAt()),
+                    one.earlyEnd() == null ? null : one.earlyEnd().by(),
+                    one.earlyEnd() == null
+                            ? null
+                            : MicrosColumn.of(one.earlyEnd().plannedStart()),
+                    one.earlyEnd() == null
+                            ? null
+                            : MicrosColumn.of(one.earlyEnd().plannedEnd())),
             row -> new Silence(
                     row.getString(1),
                     // not lines(), as a value may contain a carriage return
@@ -65,7 +86,11 @@ record RecordTable<T>(
                     Stream.of(row.getString(2).split("\n"))
                             .filter(line -> line.startsWith(OF_ACCOUNT))
                             .map(LabelMatcher::parse)
-                            .toList()));
+                            .toList(),
+                    Objects.requireNonNullElse(Rows.instant(row, 8), Rows.instant(row, 7)),
+                    Rows.instant(row, 10) == null
+                            ? null
+                            : new Silence.EarlyEnd(row.getString(9), Rows.instant(row, 10), Rows.instant(row, 11))));
 
     static final RecordTable<Takeover> TAKEOVERS = new RecordTable<>(
             "takeover",

@@ -224,8 +224,8 @@ class AlertmanagerRoutesTest {
                 .hasSize(1);
         assertThat(api.get("/api/v2/silences?filter=node%3D~n1").bodyAsJsonArray())
                 .isEmpty();
-        assertThat(text(409, api.call(HttpMethod.DELETE, "/api/v2/silence/" + window.getString("id"), null)))
-                .contains("backup is a maintenance window");
+        api.call(HttpMethod.DELETE, "/api/v2/silence/" + window.getString("id"), null);
+        assertThat(requests).extracting(one -> one.getString("silence_id")).endsWith("backup");
     }
 
     @Test
@@ -249,7 +249,7 @@ class AlertmanagerRoutesTest {
                         .put("all", false));
 
         api.post("/api/v2/silences", posted().put("id", SILENCE));
-        assertThat(requests).extracting(one -> one.getString("what")).containsExactly("list", "add", "expire");
+        assertThat(requests).extracting(one -> one.getString("what")).containsExactly("list", "edit");
         assertThat(text(404, api.post("/api/v2/silences", posted().put("id", "other"))))
                 .contains("no silence");
 

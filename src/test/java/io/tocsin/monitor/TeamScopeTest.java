@@ -226,6 +226,29 @@ class TeamScopeTest extends SchedulesFixture {
     }
 
     @Test
+    void editInTheLastMomentLeavesNoGapThoughTheMonitorHearsOfItAfterTheFormerEnd() {
+        switchFails();
+        Silence first = ofNet(2, 10, "node=sw1");
+        fixture.silence(at(2), SilenceIndex.of(List.of(first)));
+        sent(9);
+        fixture.silence(10.1 * 60, SilenceIndex.of(List.of(first.editedTo(ofNet(9.9, 20, "node=sw1")))));
+        assertThat(sent(19)).isEmpty();
+        fixture.silence(20.1 * 60, SilenceIndex.of(List.of(ofNet(19.9, 30, "node=~sw1|sw2"))));
+        assertThat(sent(29)).isEmpty();
+        assertThat(sent(31)).isNotEmpty();
+    }
+
+    @Test
+    void teamsAreToldAgainIfTheSilenceIsExtended() {
+        switchFails("db");
+        Silence first = ofNet(2, 60, "node=sw1");
+        fixture.silence(at(2), SilenceIndex.of(List.of(first)));
+        assertThat(sent(9)).containsExactly("2 db ACKNOWLEDGED switch");
+        fixture.silence(at(10), SilenceIndex.of(List.of(first.editedTo(ofNet(10, 100_000, "node=sw1")))));
+        assertThat(sent(90)).containsExactly("10 db ACKNOWLEDGED switch");
+    }
+
+    @Test
     void incidentOfAnAlertThatFlapsOpensAgainWhenItsSilenceEnds() {
         start("labels,receivers,escalate\nteam=net,net,never\n", "net");
         Recipients all = fixture.monitor().recipients();

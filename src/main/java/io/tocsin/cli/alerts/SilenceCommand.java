@@ -18,9 +18,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,126 +35,107 @@ import picocli.CommandLine.Parameters;
             "Silence alerts for a time: receivers are not notified of them.",
             "When a silence ends, they are notified of the alerts that are still open."
         },
-        subcommands = {SilenceCommand.Add.class, SilenceCommand.ListSilences.class, SilenceCommand.Expire.class},
+        subcommands = {
+            SilenceCommand.Add.class,
+            SilenceCommand.ListSilences.class,
+            SilenceCommand.Extend.class,
+            SilenceCommand.Edit.class,
+            SilenceCommand.Expire.class
+        },
         footer = {"", "Examples:", "  ./tocsin silence add node=n3 --for 2h -m \"new disks\"", "  ./tocsin silence list"
         })
 public final class SilenceCommand extends CommandGroup {
     private static final String PATH = "/api/v1/silences";
     private static final String PREVIEW = "/api/v1/silence-preview";
+    private static final String ID = "Id of a silence, or its unique beginning.";
     private static final String NO_NODE =
             "warning: it matches no known node; compare the name with Nodes in the web UI";
     private static final Duration JUST_PASSED = Duration.ofHours(1);
     private static final Pattern SHORT_NODE = Pattern.compile("node=(\"?)([\\w-]+)\\1");
 
-    /** The command {@code silence add}. */
-    @Command(
-            name = "add",
-            description = {
-                "Silence the alerts that match all MATCHERs, also those that open later.",
-                "With alert ids or a filter such as --node instead, silence only these open alerts, unless they get more severe."
-            },
-            footer = {
-                "",
-                "Examples:",
-                "  ./tocsin silence add node=n3 --for 2h -m \"new disks\"",
-                "  ./tocsin silence add team=db --from 22:00 --for 1h -m \"new kernel\"",
-                "  ./tocsin silence add 3f2a --for 1d -m \"fix is on its way\""
-            })
-    static final class Add extends RemoteCommand {
-        @Parameters(
-                paramLabel = "MATCHER|ID",
-                arity = "0..*",
-                description = {
-                    "Condition on a label: name=value, name!=value, name=~expression or name!~expression.",
-                    "Besides the labels of the alert there are alertname, cluster, node, subject and severity."
-                })
-        private List<String> matchers = List.of();
-
-        @Option(names = "--for", paramLabel = "DURATION", description = "Duration of the silence, such as 2h.")
-        private String duration;
-
+    /** What the commands share that create or change a silence. */
+    abstract static class Write extends RemoteCommand {
         @Option(
                 names = "--until",
                 paramLabel = "TIME",
                 description = "End of the silence instead, such as 23:00 or \"2026-12-28 09:00\".")
-        private String until;
-
-        @Option(
-                names = "--from",
-                paramLabel = "TIME",
-                description =
-                        "Beginning of the silence, such as 22:00, \"sat 22:00\" or \"2026-12-28 09:00\", in the server's time_zone. A time that passed less than an hour ago means now. Default: now.")
-        private String from;
+        String until;
 
         @Option(
                 names = {"-m", "--message"},
                 paramLabel = "TEXT",
-                defaultValue = "",
                 description = "Reason, such as \"new disks\".")
-        private String comment;
-
-        @Option(names = "--all", description = "Confirm a silence that matches every alert, or all that lack a label.")
-        private boolean all;
-
-        @Mixin
-        private AlertSelection selection;
+        String comment;
 
         @Mixin
         private ActorOption actor;
 
-        @Override
-        protected int run() {
-            ObjectNode body = Json.object();
-            boolean byMatchers = !matchers.stream().allMatch(AlertIds::isId);
-            if (byMatchers && selection.hasFilter() || matchers.isEmpty() && !selection.hasFilter()) {
-                throw Exit.failure(
-                        "name either matchers such as node=web-1, which silence later alerts too, or the open"
-                                + " alerts by id or by a filter such as --node web-1");
-            }
-            if (byMatchers) {
-                matchers.stream().map(this::withFullNodeName).forEach(body.putArray("matchers")::add);
-            }
-            if (byMatchers && selection.dryRun()) {
-                JsonNode found = api().post(PREVIEW, body);
-                String counts = Json.text(found, "alerts") + " of " + Json.text(found, "open");
-                reply.print(() -> found, () -> {
-                    reply.line("matches " + counts + " open alerts; nothing is silenced");
-                    printNodes(found);
-                });
-                return 0;
-            }
-            if ((duration == null) == (until == null) && !selection.dryRun()) {
-                throw Exit.failure("set either --for or --until, such as --for 2h");
-            }
-            body.put("created_by", actor.name(terminal)).put("comment", comment);
+        /** A request with the options that are set. */
+        ObjectNode request(String duration) {
+            ObjectNode body = Json.object().put("created_by", actor.name(terminal));
+            Json.putIfSet(body, "comment", comment);
             Json.putIfSet(body, "for", duration);
             Json.putIfSet(body, "ends_at", until);
-            Json.putIfSet(body, "starts_at", from == null || hasJustPassed(from) ? null : from);
-            if (!byMatchers) {
-                return selection.apply(AlertSelection.Action.SILENCE, matchers, body, api(), reply);
+            return body;
+        }
+
+        void requireOneEnd(String duration) {
+            if ((duration == null) == (until == null)) {
+                throw Exit.failure("set either --for or --until, such as --for 2h");
             }
-            if (all) {
-                body.put("all", true);
-            }
-            JsonNode silence = api().post(PATH, body);
+        }
+
+        /** Sends a request, and prints the silence that results. */
+        JsonNode send(String path, ObjectNode body) {
+            JsonNode silence = api().post(path, body);
             ServerTimes times = api().times();
             String start = Json.text(silence, "state").equals("pending")
                     ? "from " + times.minute(Json.text(silence, "starts_at")) + " "
                     : "";
             String end = start + "until " + times.minute(Json.text(silence, "ends_at"));
             reply.changed(silence, "silenced", end + "  " + alerts(silence) + Json.text(silence, "id"));
-            if (silence.has("account_matchers")) {
-                List<String> added = new ArrayList<>();
-                silence.path("account_matchers").forEach(matcher -> added.add(matcher.asText()));
-                reply.note("it covers only " + String.join(" ", added) + ", as your account does");
-            }
+            return silence;
+        }
+    }
 
+    /** What the commands share that take matchers and a beginning. */
+    abstract static class Plan extends Write {
+        @Option(
+                names = "--from",
+                paramLabel = "TIME",
+                description =
+                        "Beginning of the silence, such as 22:00, \"sat 22:00\" or \"2026-12-28 09:00\", in the server's time_zone. A time that passed less than an hour ago means now. Without it, a new silence begins now.")
+        String from;
+
+        @Option(names = "--all", description = "Confirm a silence that matches every alert, or all that lack a label.")
+        private boolean all;
+
+        /** The matchers as they were typed. */
+        abstract List<String> matchers();
+
+        ObjectNode withMatchers(ObjectNode body) {
+            matchers().stream().map(this::withFullNodeName).forEach(body.putArray("matchers")::add);
+            return all ? body.put("all", true) : body;
+        }
+
+        /** @param passed stands for a beginning that has just passed; null leaves it out */
+        ObjectNode withStart(ObjectNode body, String passed) {
+            Json.putIfSet(body, "starts_at", from != null && hasJustPassed(from) ? passed : from);
+            return body;
+        }
+
+        /** Sends a request, and prints the silence with what it does not cover. */
+        void save(String path, ObjectNode body) {
+            JsonNode silence = send(path, body);
+            if (silence.has("account_matchers") && body.has("matchers")) {
+                reply.note("it covers only " + String.join(" ", Json.texts(silence.path("account_matchers")))
+                        + ", as your account does");
+            }
             if (silence.path("alerts").asInt(-1) == 0 && namesNodes()) {
                 warnOfUnknownNodes(body);
             } else {
                 Json.texts(silence.path("warnings")).forEach(warning -> reply.note("warning: " + warning));
             }
-            return 0;
         }
 
         /** Whether a beginning means now, as 23:00 does at 23:12. The member would take it for tomorrow. Says so if it does. */
@@ -224,7 +207,7 @@ public final class SilenceCommand extends CommandGroup {
         }
 
         private List<String> namedNodes() {
-            return matchers.stream()
+            return matchers().stream()
                     .filter(matcher -> matcher.startsWith("node="))
                     .map(matcher -> matcher.replaceFirst("node=~?", ""))
                     .toList();
@@ -234,7 +217,7 @@ public final class SilenceCommand extends CommandGroup {
             return !namedNodes().isEmpty();
         }
 
-        private void printNodes(JsonNode preview) {
+        void printNodes(JsonNode preview) {
             int count = preview.path("nodes").asInt(-1);
             if (count == 0 && namesNodes()) {
                 reply.warn(noNode(preview));
@@ -273,6 +256,149 @@ public final class SilenceCommand extends CommandGroup {
         }
     }
 
+    /** The command {@code silence add}. */
+    @Command(
+            name = "add",
+            description = {
+                "Silence the alerts that match all MATCHERs, also those that open later.",
+                "With alert ids or a filter such as --node instead, silence only these open alerts, unless they get more severe."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  ./tocsin silence add node=n3 --for 2h -m \"new disks\"",
+                "  ./tocsin silence add team=db --from 22:00 --for 1h -m \"new kernel\"",
+                "  ./tocsin silence add 3f2a --for 1d -m \"fix is on its way\""
+            })
+    static final class Add extends Plan {
+        @Parameters(
+                paramLabel = "MATCHER|ID",
+                arity = "0..*",
+                description = {
+                    "Condition on a label: name=value, name!=value, name=~expression or name!~expression.",
+                    "Besides the labels of the alert there are alertname, cluster, node, subject and severity."
+                })
+        private List<String> matchers = List.of();
+
+        @Option(names = "--for", paramLabel = "DURATION", description = "Duration of the silence, such as 2h.")
+        private String duration;
+
+        @Mixin
+        private AlertSelection selection;
+
+        @Override
+        List<String> matchers() {
+            return matchers;
+        }
+
+        @Override
+        protected int run() {
+            boolean byMatchers = !matchers.stream().allMatch(AlertIds::isId);
+            if (byMatchers && selection.hasFilter() || matchers.isEmpty() && !selection.hasFilter()) {
+                throw Exit.failure(
+                        "name either matchers such as node=web-1, which silence later alerts too, or the open"
+                                + " alerts by id or by a filter such as --node web-1");
+            }
+            if (byMatchers && selection.dryRun()) {
+                JsonNode found = api().post(PREVIEW, withMatchers(Json.object()));
+                String counts = Json.text(found, "alerts") + " of " + Json.text(found, "open");
+                reply.print(() -> found, () -> {
+                    reply.line("matches " + counts + " open alerts; nothing is silenced");
+                    printNodes(found);
+                });
+                return 0;
+            }
+            if (!selection.dryRun()) {
+                requireOneEnd(duration);
+            }
+            ObjectNode body =
+                    withStart(request(duration), null).put("comment", Objects.requireNonNullElse(comment, ""));
+            if (!byMatchers) {
+                return selection.apply(AlertSelection.Action.SILENCE, matchers, body, api(), reply);
+            }
+            save(PATH, withMatchers(Json.object()).setAll(body));
+            return 0;
+        }
+    }
+
+    /** The command {@code silence extend}. */
+    @Command(
+            name = "extend",
+            description = {
+                "Make a silence last longer. Nobody is notified in between.",
+                "If it has run out, a new one with the same matchers begins now."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  ./tocsin silence extend 9b4d --for 1h",
+                "  ./tocsin silence extend 9b4d --until 06:00"
+            })
+    static final class Extend extends Write {
+        @Parameters(paramLabel = "ID", description = ID)
+        private String id;
+
+        @Option(names = "--for", paramLabel = "DURATION", description = "Time to add to its end, such as 1h.")
+        private String duration;
+
+        @Override
+        protected int run() {
+            requireOneEnd(duration);
+            send(pathOf(id), request(duration).put("extend", true));
+            return 0;
+        }
+    }
+
+    /** The command {@code silence edit}. */
+    @Command(
+            name = "edit",
+            description = {
+                "Change the times, the reason or the matchers of a silence. What you leave out stays as it is.",
+                "Nobody is notified of an alert that stays silenced. With other matchers, the silence gets a new id."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  ./tocsin silence edit 9b4d --from \"sun 22:00\" --for 1h",
+                "  ./tocsin silence edit 9b4d 'node=~n3|n4' -m \"new disks in both\""
+            })
+    static final class Edit extends Plan {
+        @Parameters(index = "0", paramLabel = "ID", description = ID)
+        private String id;
+
+        @Parameters(
+                index = "1..*",
+                paramLabel = "MATCHER",
+                arity = "0..*",
+                description = "Matchers in place of all that it has.")
+        private List<String> matchers = List.of();
+
+        @Option(
+                names = "--for",
+                paramLabel = "DURATION",
+                description = "Duration from its beginning, or from now if it has begun, such as 2h.")
+        private String duration;
+
+        @Override
+        List<String> matchers() {
+            return matchers;
+        }
+
+        @Override
+        protected int run() {
+            if (matchers.isEmpty() && Stream.of(from, until, duration, comment).allMatch(Objects::isNull)) {
+                throw Exit.failure("say what changes: matchers, --from, --for, --until or --message");
+            }
+            if (duration != null) {
+                requireOneEnd(duration);
+            }
+            // the member takes any past instant for now
+            ObjectNode body = withStart(request(duration), Instant.EPOCH.toString());
+            save(pathOf(id), matchers.isEmpty() ? body : withMatchers(body));
+            return 0;
+        }
+    }
+
     /** The command {@code silence list}. */
     @Command(
             name = "list",
@@ -303,15 +429,28 @@ public final class SilenceCommand extends CommandGroup {
                 boolean recurs = Json.text(one, "kind").equals("maintenance");
                 table.row(
                         recurs ? Json.text(one, "id") : Json.text(one, "id").replaceAll("-.*", ""),
-                        Json.text(one, "state"),
+                        state(one),
                         Json.text(one, "alerts"),
-                        api().times().minute(Json.text(one, "starts_at")),
-                        api().times().minute(Json.text(one, "ends_at")),
+                        api().times().minute(planned(one, "starts_at")),
+                        api().times().minute(planned(one, "ends_at")),
                         recurs ? "(configuration)" : Json.text(one, "created_by"),
                         matchers(one),
                         Json.text(one, "comment"));
             }
             return table;
+        }
+
+        /** One that was ended by hand says when and by whom, as its other columns have the times that were planned. */
+        private String state(JsonNode silence) {
+            if (!silence.has("planned_ends_at")) {
+                return Json.text(silence, "state");
+            }
+            return "expired " + api().times().minute(Json.text(silence, "ends_at"))
+                    + (silence.hasNonNull("expired_by") ? " by " + Json.text(silence, "expired_by") : "");
+        }
+
+        private static String planned(JsonNode silence, String time) {
+            return Json.text(silence, silence.has("planned_" + time) ? "planned_" + time : time);
         }
 
         /** A list of up to 1,000 alert ids is shown as their number. */
@@ -333,7 +472,7 @@ public final class SilenceCommand extends CommandGroup {
             },
             footer = {"", "Example:", "  ./tocsin silence expire 9b4d"})
     static final class Expire extends RemoteCommand {
-        @Parameters(paramLabel = "ID", arity = "1..*", description = "Id of a silence, or its unique beginning.")
+        @Parameters(paramLabel = "ID", arity = "1..*", description = ID)
         private List<String> ids;
 
         @Mixin
@@ -343,11 +482,15 @@ public final class SilenceCommand extends CommandGroup {
         protected int run() {
             String by = ApiClient.encode(actor.name(terminal));
             for (String id : ids) {
-                JsonNode silence = api().delete(PATH + "/" + ApiClient.encode(id) + "?expired_by=" + by);
+                JsonNode silence = api().delete(pathOf(id) + "?expired_by=" + by);
                 reply.changed(silence, "expired", Json.text(silence, "id"));
             }
             return 0;
         }
+    }
+
+    private static String pathOf(String id) {
+        return PATH + "/" + ApiClient.encode(id);
     }
 
     /** {@code "2 open alerts  "}; empty if the number is unknown. */

@@ -267,7 +267,7 @@ public final class SeveralNodes implements AlertFollower {
                 ? null
                 : silences.get().naming(cause.key(), cause.id(), now).stream()
                         .filter(one -> one.id().equals(cause.suppression().id())
-                                && (!one.updatedAt().isBefore(cause.since())
+                                && (!one.createdAt().isBefore(cause.since())
                                         || ended.response(life, OutageResponse.idOfSilence(one.id())) != null))
                         .findFirst()
                         .orElse(null);

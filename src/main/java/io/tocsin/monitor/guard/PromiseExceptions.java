@@ -89,7 +89,7 @@ public final class PromiseExceptions {
     boolean isSilencedAsShown(Alert cause, Instant now) {
         return silences.get().naming(cause.key(), cause.id(), now).stream()
                 .anyMatch(one -> one.id().equals(cause.suppression().id())
-                        && (Outage.isAbout(cause) || !one.updatedAt().isBefore(cause.since())));
+                        && (Outage.isAbout(cause) || !one.createdAt().isBefore(cause.since())));
     }
 
     /** Whether a certain cause stands for an alert whatever people have been told of the two. */

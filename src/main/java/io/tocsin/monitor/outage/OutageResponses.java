@@ -95,7 +95,7 @@ public final class OutageResponses {
         silencesOf(outage, life, now).forEach(one -> {
             String id = OutageResponse.idOfSilence(one.id());
             standing.put(id, one.accountMatchers().isEmpty() ? List.of() : List.of(one.accountMatchers()));
-            silencedAt.put(id, one.updatedAt());
+            silencedAt.put(id, one.createdAt());
         });
         List<OutageResponse> responses = new ArrayList<>(outage.responses);
         responses.removeIf(one -> standing.remove(one.id()) == null);
@@ -108,7 +108,7 @@ public final class OutageResponses {
     Stream<Instant> times(TrackedOutage outage, Life life, Instant now) {
         return Stream.concat(
                 acksOf(life).map(ack -> givenAt(outage, ack)),
-                silencesOf(outage, life, now).map(Silence::updatedAt));
+                silencesOf(outage, life, now).map(Silence::createdAt));
     }
 
     private static Instant givenAt(TrackedOutage outage, Ack ack) {

@@ -8,6 +8,7 @@ import io.tocsin.model.SentLabels;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeParser;
+import io.tocsin.monitor.port.SilenceRequests;
 import io.tocsin.platform.call.RequestFields;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.silence.MatcherSet;
@@ -24,7 +25,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** Reads and checks the request to create a silence. Errors are {@link IllegalArgumentException}s for its sender. */
+/** Reads and checks the request to create or edit a silence. Errors are {@link IllegalArgumentException}s for its sender. */
 final class SilenceRequest {
     private static final int MAX_NAME = 256;
     private static final int MAX_COMMENT = 4096;
@@ -35,20 +36,31 @@ final class SilenceRequest {
     private final JsonObject body;
     private final TimeParser times;
 
-    private SilenceRequest(JsonObject body, TimeParser times) {
+    /** The silence that is edited; null for a new one. */
+    private final Silence former;
+
+    private SilenceRequest(JsonObject body, Silence former, TimeParser times) {
         this.times = times;
         this.body = body;
+        this.former = former;
     }
 
     /**
      * The silence that a request asks for.
      *
+     * @param former has what the request leaves out; null for a new silence
      * @param clusters the known clusters, to tell whether it would silence everything
      * @param zone that of times that name none
      * @throws AccountScope.Refused if its matchers contradict those of the account
      */
-    static Silence read(JsonObject body, AccountScope scope, Collection<String> clusters, ZoneId zone, Instant now) {
-        return new SilenceRequest(body, new TimeParser(zone, now))
+    static Silence read(
+            JsonObject body,
+            Silence former,
+            AccountScope scope,
+            Collection<String> clusters,
+            ZoneId zone,
+            Instant now) {
+        return new SilenceRequest(body, former, new TimeParser(zone, now))
                 .silence(scope, clusters, now.truncatedTo(ChronoUnit.MILLIS));
     }
 
@@ -98,21 +110,33 @@ final class SilenceRequest {
     }
 
     private Silence silence(AccountScope scope, Collection<String> clusters, Instant now) {
-        List<LabelMatcher> asked = matchers(body);
+        List<LabelMatcher> asked = keeps("matchers") ? former.matchers() : matchers(body);
         List<LabelMatcher> ofAccount =
                 scope.forSilence(asked).stream().distinct().toList();
         List<LabelMatcher> matchers = AccountScope.together(asked, ofAccount);
-        if (!Boolean.TRUE.equals(body.getValue("all"))
-                && MatcherSet.of(matchers).needsConfirmation(clusters)) {
+        if (!isTrue("all") && !keeps("matchers") && MatcherSet.of(matchers).needsConfirmation(clusters)) {
             throw new IllegalArgumentException(
                     "matchers: they match every alert, or every alert that lacks a label; confirm this with --all,"
                             + " in JSON \"all\": true, or name a node, a type or the value of a label");
         }
         Object from = body.getValue(key("from"));
-        Instant startsAt =
-                from == null ? now : times.start(key("from"), from.toString()).truncatedTo(ChronoUnit.MILLIS);
+        Instant startsAt = keeps("from")
+                ? former.startsAt()
+                : from == null ? now : times.start(key("from"), from.toString()).truncatedTo(ChronoUnit.MILLIS);
         startsAt = startsAt.isBefore(now) ? now : startsAt;
-        Instant endsAt = end(startsAt);
+        if (former != null && former.active(now) && startsAt.isAfter(now) && !isTrue(SilenceRequests.MAY_PAUSE)) {
+            throw new IllegalArgumentException(
+                    key("from") + ": the silence has begun, and its alerts would be notified until "
+                            + times.text(startsAt) + "; change only its end, or expire it and add another");
+        }
+        boolean isExtended = former != null && isTrue("extend");
+        Instant endsAt = keeps("until") && keeps("for") && !isExtended
+                ? former.endsAt()
+                : end(startsAt, isExtended && former.endsAt().isAfter(startsAt) ? former.endsAt() : startsAt);
+        if (isExtended && endsAt.isBefore(former.endsAt())) {
+            throw new IllegalArgumentException(key("until") + ": the silence lasts until " + times.text(former.endsAt())
+                    + " already, which is after " + times.text(endsAt) + "; to shorten it, edit it");
+        }
         if (!endsAt.isAfter(startsAt)) {
             throw new IllegalArgumentException(key("until") + ": " + times.text(endsAt) + " is not after "
                     + (startsAt.equals(now) ? "the present time, " : key("from") + ", ") + times.text(startsAt));
@@ -123,12 +147,27 @@ final class SilenceRequest {
                 startsAt,
                 endsAt,
                 text("created_by", MAX_NAME, true),
-                text(key("message"), MAX_COMMENT, false),
+                keeps("message") ? former.comment() : text(key("message"), MAX_COMMENT, false),
                 now,
                 ofAccount);
     }
 
-    private Instant end(Instant startsAt) {
+    /** Whether an edit leaves the value of a key as it is. */
+    private boolean keeps(String name) {
+        return former != null && body.getValue(key(name)) == null;
+    }
+
+    private boolean isTrue(String name) {
+        Object value = body.getValue(name);
+        if (former != null && value != null && !(value instanceof Boolean)) {
+            throw new IllegalArgumentException(
+                    name + ": found " + RequestFields.found(value) + "; allowed: true or false");
+        }
+        return Boolean.TRUE.equals(value);
+    }
+
+    /** @param countsFrom the instant from which {@code for} counts */
+    private Instant end(Instant startsAt, Instant countsFrom) {
         Object until = body.getValue(key("until"));
         Instant endsAt = until == null
                 ? null
@@ -146,7 +185,7 @@ final class SilenceRequest {
         if (lasts.isZero()) {
             throw new IllegalArgumentException("for: expected more than 0s");
         }
-        return named("for: ", () -> startsAt.plus(lasts));
+        return named("for: ", () -> countsFrom.plus(lasts));
     }
 
     /** A key under the name that the request uses. */

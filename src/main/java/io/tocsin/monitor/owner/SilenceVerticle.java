@@ -13,6 +13,7 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Text;
+import io.tocsin.model.TimeParser;
 import io.tocsin.monitor.lane.ClusterDirectory;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.monitor.port.Query;
@@ -40,13 +41,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Creates, ends and lists silences for the API and for applications on the bus. A change is stored, then put in force on
+ * Creates, edits, ends and lists silences for the API and for applications on the bus. A change is stored, then put in force on
  * all members, then answered.
  */
 public final class SilenceVerticle extends VerticleBase implements SilenceRequests {
@@ -197,36 +199,83 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
 
     @Override
     public Future<JsonObject> add(JsonObject request, AccountScope scope) {
+        return write(request, null, scope);
+    }
+
+    @Override
+    public Future<JsonObject> edit(String id, JsonObject changes, AccountScope scope) {
+        return changeable(id, scope).compose(former -> {
+            if (former.earlyEnd() != null) {
+                return failed(
+                        Failure.CONFLICT,
+                        Objects.requireNonNullElse(former.earlyEnd().by(), "somebody")
+                                + " has ended or replaced this silence at "
+                                + new TimeParser(zone.get(), clock.get()).text(former.endsAt()) + "; add a new one");
+            }
+            try {
+                return write(changes, former, scope);
+            } catch (IllegalArgumentException invalid) {
+                return failed(Failure.INVALID, invalid.getMessage());
+            }
+        });
+    }
+
+    /** @param former the silence that is edited; null for a new one */
+    private Future<JsonObject> write(JsonObject request, Silence former, AccountScope scope) {
         Instant now = clock.get();
         Silence silence;
         try {
-            silence = SilenceRequest.read(request, scope, directory.known(), zone.get(), now);
+            silence = SilenceRequest.read(request, former, scope, directory.known(), zone.get(), now);
         } catch (AccountScope.Refused outside) {
             return failed(Failure.FORBIDDEN, outside.getMessage());
         }
-        if (!hasRoomFor(MatcherSet.size(silence.matchers()), now)) {
+        // one that has run out stays as it was, and a new one follows it
+        boolean replaces = former != null && former.endsAt().isAfter(now);
+        if (!(replaces && former.matchesAs(silence)) && !hasRoomFor(MatcherSet.size(silence.matchers()), now)) {
             return failed(
                     Failure.CONFLICT,
                     "the regular expressions of all silences have their share of the heap; end some, use smaller"
                             + " counts than in {1000}, or use matchers with =");
         }
         return older.require(SilenceRequest.features(silence.matchers()))
-                .compose(supported -> Future.fromCompletionStage(store.addWithin(silence, MAX_SILENCES, now), context))
+                .compose(supported -> replaces ? replace(former, silence) : insert(silence, now))
+                // it is in force, so a lane that does not answer is no failure
+                .compose(saved -> count(saved.matchers())
+                        .otherwise(new JsonObject())
+                        .map(count -> {
+                            JsonObject answer = SilenceJson.encode(saved, clock.get());
+                            return count.isEmpty() ? answer : answer.put("alerts", count.getLong("alerts"));
+                        }))
+                .compose(answer -> scope.isLimited() && request.getValue("matchers") != null
+                        ? withLeftOut(answer, SilenceRequest.matchers(request), silence, scope)
+                        : Future.succeededFuture(answer));
+    }
+
+    private Future<Silence> insert(Silence silence, Instant now) {
+        return Future.fromCompletionStage(store.addWithin(silence, MAX_SILENCES, now), context)
                 .compose(stored -> stored
-                        ? putInForce(silence)
+                        ? putInForce(silence).map(silence)
                         : failed(
                                 Failure.CONFLICT,
                                 "there are " + MAX_SILENCES
-                                        + " silences already; end some, or use fewer with a matcher =~"))
-                // it is in force, so a lane that does not answer is no failure
-                .compose(saved -> count(silence.matchers()).otherwise(new JsonObject()))
-                .map(count -> {
-                    JsonObject answer = SilenceJson.encode(silence, clock.get());
-                    return count.isEmpty() ? answer : answer.put("alerts", count.getLong("alerts"));
-                })
-                .compose(answer -> scope.isLimited()
-                        ? withLeftOut(answer, SilenceRequest.matchers(request), silence, scope)
-                        : Future.succeededFuture(answer));
+                                        + " silences already; end some, or use fewer with a matcher =~"));
+    }
+
+    /**
+     * Stores an edit in one transaction, which members read at once, so none of them sees a gap. The silence keeps its id if it can,
+     * because an outage remembers by that id which of its servers the author was shown.
+     */
+    private Future<Silence> replace(Silence former, Silence next) {
+        Instant now = next.createdAt();
+        List<Silence> changed = former.matchesAs(next) && (next.active(now) || !former.active(now))
+                ? List.of(former.editedTo(next))
+                : List.of(next, former.endedBy(next.createdBy(), now));
+        return Future.fromCompletionStage(store.saveAllIf(changed, all -> all.contains(former)), context)
+                .compose(stored -> stored
+                        ? members.everywhere(
+                                        MemberRefresh.ALL, () -> changed.forEach(one -> silences.put(one, clock.get())))
+                                .map(changed.get(0))
+                        : failed(Failure.CONFLICT, "somebody else has just changed this silence; look at it again"));
     }
 
     private boolean hasRoomFor(long size, Instant now) {
@@ -296,32 +345,35 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
 
     private Future<JsonObject> expireAsRequested(JsonObject request) {
         String id = RequestFields.text(request, "silence_id", MAX_NAME, true);
-        RequestFields.text(request, "expired_by", MAX_NAME, true);
-        return expire(id, AccountScope.ALL);
+        return expire(id, RequestFields.text(request, "expired_by", MAX_NAME, true), AccountScope.ALL);
     }
 
     @Override
-    public Future<JsonObject> expire(String id, AccountScope scope) {
-        Instant now = clock.get();
+    public Future<JsonObject> expire(String id, String by, AccountScope scope) {
+        return changeable(id, scope).compose(silence -> {
+            Instant now = clock.get();
+            if (!silence.endsAt().isAfter(now)) {
+                return Future.succeededFuture(SilenceJson.encode(silence, now));
+            }
+            Silence ended = silence.endedBy(Text.clean(by), now);
+            return Future.fromCompletionStage(store.save(ended), context)
+                    .compose(stored -> putInForce(ended))
+                    .map(done -> SilenceJson.encode(ended, clock.get()));
+        });
+    }
+
+    /** As {@link #find}, unless it is a maintenance window or the scope does not allow it. */
+    private Future<Silence> changeable(String id, AccountScope scope) {
         if (silences.windows().stream().anyMatch(window -> window.name().equals(id))) {
             return failed(
                     Failure.CONFLICT,
                     id + " is a maintenance window of the configuration; change it there, under maintenance");
         }
-        return find(id).compose(silence -> {
-            if (!scope.allowsSilence(silence.matchers(), silence.createdBy())) {
-                return failed(
+        return find(id).compose(silence -> scope.allowsSilence(silence.matchers(), silence.createdBy())
+                ? Future.succeededFuture(silence)
+                : failed(
                         Failure.FORBIDDEN,
-                        scope.refusalOfSilence(silence.createdBy()).getMessage());
-            }
-            if (!silence.endsAt().isAfter(now)) {
-                return Future.succeededFuture(SilenceJson.encode(silence, now));
-            }
-            Silence ended = silence.endedAt(now);
-            return Future.fromCompletionStage(store.save(ended), context)
-                    .compose(stored -> putInForce(ended))
-                    .map(done -> SilenceJson.encode(ended, clock.get()));
-        });
+                        scope.refusalOfSilence(silence.createdBy()).getMessage()));
     }
 
     /** The silence with an id or the beginning of one, from the store, as another member may have changed it a moment ago. */

@@ -237,7 +237,7 @@ public final class TeamUpdates {
 
         /**
          * Tells a team once that an account with matchers has silenced the cause, unless the team is that account's own. The team is stored
-         * with the time of that, so that neither a further consequence nor a restart repeats the message. A later silence has another end,
+         * with the time of that, so that neither a further consequence nor a restart repeats the message. A later or an edited silence has another end,
          * and is told anew.
          */
         private void tellOfSilence(ConsequenceIndex.Team members, AffectedTeam.TeamRoute route, AffectedTeam stored) {
@@ -247,6 +247,7 @@ public final class TeamUpdates {
                             && !stored.running()
                             && !stored.levelSince().isBefore(alert.suppression().since())
                             && !stored.levelSince().isBefore(silence.startsAt())
+                            && !stored.levelSince().isBefore(silence.updatedAt())
                     || areAllowed(
                             members.consequences,
                             AccountScope.of(silence.createdBy(), List.of(silence.accountMatchers())))) {

@@ -1,14 +1,16 @@
 /**
- * Creating and ending silences, and the form that silences an alert or its node in place.
+ * Creating, extending and ending silences, and the form that silences an alert or its node in place.
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { hasCause } from '../alert-list/alert-filter.js';
 import { canRespond, del, mayChange, post } from '../api.js';
 import { capitalize, formatTime, pluralize } from '../format.js';
+import { timeText } from '../planned-time.js';
 import { invalidate } from '../query-cache.js';
 import { requestRender } from '../render.js';
 import { serverNow } from '../server-clock.js';
+import { dialogButtons, showDialog } from '../ui.js';
 import { userName } from '../user-name.js';
 
 const SHOW_RESULT_MS = 20_000;
@@ -24,6 +26,14 @@ const sending = new Set();
 /** @type {Map<string, {scope: string, lasts: string}>} what is chosen in each form */
 const choices = new Map();
 const DEFAULT_CHOICE = { scope: '0', lasts: '2h' };
+
+/**
+ * One of the {@link DURATIONS} as a number.
+ * @param {string} duration
+ */
+export function milliseconds(duration) {
+  return parseInt(duration, 10) * (duration.endsWith('m') ? 60_000 : 3_600_000);
+}
 
 /** A matcher for an exact value. */
 export function equal(name, value) {
@@ -59,20 +69,40 @@ export function isSending(key) {
 }
 
 /**
- * Silences the alerts that match.
+ * Silences the alerts that match. With an `id` it edits that silence, and what is left out stays.
  * @param {string} key of the form, for its result
- * @param {{matchers: string[], duration?: string, from?: string, until?: string, comment?: string, all?: boolean, describe?: Function}} silence
+ * @param {{id?: string, extend?: boolean, matchers?: string[], duration?: string, from?: string, until?: string, comment?: string, all?: boolean, describe?: Function}} silence
  *   with either `duration` or `until`; `describe` gets the created silence, and may return the text of the result
  * @returns {Promise<boolean>} whether it is in force
  */
-export async function silence(key, { matchers, duration, from, until, comment = '', all = false, describe }) {
+export async function silence(key, { id, extend, matchers, duration, from, until, comment = id ? undefined : '', all = false, describe }) {
   const name = await userName();
   if (!name || sending.has(key)) return false;
   return run(key, async () => {
-    const created = await post('/api/v1/silences', { matchers, for: duration, from, until, comment, created_by: name, ...(all ? { all } : {}) });
+    const created = await post(`/api/v1/silences${id ? `/${encodeURIComponent(id)}` : ''}`, { matchers, for: duration, from, until, comment, extend, created_by: name, ...(all ? { all } : {}) });
     const alerts = created.alerts === undefined ? '' : `: ${pluralize(created.alerts, 'open alert')}`;
-    return { text: describe?.(created) ?? `Silenced until ${formatTime(created.ends_at, serverNow())}${alerts}`, silence: created };
+    // Undo would end all of an edited silence
+    return { text: describe?.(created) ?? `Silenced until ${formatTime(created.ends_at, serverNow())}${alerts}`, silence: id ? undefined : created };
   });
+}
+
+/**
+ * The button that asks how much longer a silence lasts. It sends the new end, so a repetition adds nothing.
+ * @param {string} key of the form, for its result
+ * @param {string} id
+ * @param {string} end the present one
+ * @param {string} about follows "the silence", to tell which
+ */
+export function extendButton(key, id, end, about) {
+  const ask = async () => {
+    const endAfter = (duration) => new Date(Math.max(Date.parse(end), serverNow()) + milliseconds(duration)).toISOString();
+    const fields = await showDialog('Extend the silence', html`<p>The silence <bdi>${about}</bdi> lasts until ${timeText(end)}.</p>
+      <div class="choices" role="radiogroup" aria-label="Time to add">${DURATIONS.map(([value, text]) => html`<label class="choice">
+        <input type="radio" name="more" value=${value} ?checked=${value === '1h'}><span><b>+${text}</b> until ${timeText(endAfter(value))}</span></label>`)}</div>
+      ${dialogButtons('Extend')}`);
+    if (fields) await silence(key, { id, extend: true, until: endAfter(fields.get('more')) });
+  };
+  return html`<button class="button" data-act="extend" aria-label="Extend the silence ${about}" ?disabled=${isSending(key)} @click=${ask}>Extend…</button>`;
 }
 
 /** Ends a silence; fails with the server's reason. */
@@ -111,11 +141,11 @@ async function run(key, action) {
   return !result.failed;
 }
 
-/** What suppresses an alert, with a button to end it if it is a silence. */
+/** What suppresses an alert, with buttons to extend and end it if it is a silence. */
 export function silencedNotice(key, alert) {
-  const { kind, id, comment } = alert.suppression;
+  const { kind, id, by, comment, until } = alert.suppression;
   return html`<div class="silence-form"><span>${capitalize(suppressionText(alert))}${comment ? `: ${comment}` : ''}</span>
-    ${kind === 'silence' && mayChange('silence', { id }) ? html`<button class="button" data-act="expire" ?disabled=${isSending(key)}
+    ${kind === 'silence' && mayChange('silence', { id }) ? html`${extendButton(key, id, until, `by ${by}`)}<button class="button" data-act="expire" ?disabled=${isSending(key)}
       @click=${() => expire(key, id)}>Expire silence</button>` : nothing}
     ${silenceResult(key)}</div>`;
 }

@@ -1,5 +1,5 @@
 /**
- * The form for a new silence: what it is for, when, and what it would match. "#/silences?node=NAME" opens it with that node.
+ * The form for a new or an edited silence: what it is for, when, and what it would match. "#/silences?node=NAME" opens it with that node.
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
@@ -12,8 +12,8 @@ import { cachedGet } from '../query-cache.js';
 import { requestRender } from '../render.js';
 import { linkTo, route, updateQuery } from '../router.js';
 import { serverNow } from '../server-clock.js';
-import { DURATIONS, isSending, silence, silenceResult } from './silence-actions.js';
-import { conditionText, isSame, matchersFrom, suggest, typedConditions } from './silence-matchers.js';
+import { DURATIONS, isSending, milliseconds, silence, silenceResult } from './silence-actions.js';
+import { conditionText, conditionsOf, isSame, matchersFrom, suggest, typedConditions } from './silence-matchers.js';
 
 const FORM = 'new silence';
 const EVENING = 22;
@@ -24,7 +24,10 @@ const SHOWN_NODES = 10;
 const SHOWN_ALERTS = 5;
 const NO_NODES = [];
 
-/** `starts` and `lasts` are the chosen buttons; `start` and `end` are values of datetime-local fields. */
+/**
+ * `starts` and `lasts` are the chosen buttons; `start` and `end` are values of datetime-local fields. The draft of an edit also has
+ * the silence as `edited`, and as `before` the draft of a new one that it has put aside.
+ */
 const EMPTY = { conditions: [], text: '', starts: 'now', start: '', lasts: '2h', end: '', comment: '', all: false };
 let draft = EMPTY;
 /** The route whose node is in the draft. */
@@ -45,13 +48,35 @@ function fillFromLink() {
   filledFor = route;
 }
 
+/**
+ * Fills the form with a silence, to edit it.
+ * @param {{id: string, matchers: string[], starts_at: string, ends_at: string, comment: string}} edited
+ */
+export function edit(edited) {
+  change({
+    ...EMPTY, conditions: conditionsOf(edited.matchers), starts: 'other', start: toField(edited.starts_at), lasts: 'until', end: toField(edited.ends_at),
+    comment: edited.comment, edited, before: draft.before ?? draft,
+  });
+  document.querySelector('#new-title').focus();
+}
+
+function reset() {
+  draft = draft.before ?? EMPTY;
+  requestRender();
+}
+
+/** The start of such a silence stays as it is. */
+function hasBegun() {
+  return draft.edited && Date.parse(draft.edited.starts_at) <= serverNow();
+}
+
 /** A matcher that is typed counts before Enter is pressed, as the silence would otherwise be wider than it looks. */
 function draftMatchers() {
   return matchersFrom([...draft.conditions, ...typedConditions(draft.text)]);
 }
 
 function draftSpan() {
-  return readSpan(draft.starts === 'now' ? null : draft.start, draft.lasts === 'until' ? draft.end : parseInt(draft.lasts, 10) * (draft.lasts.endsWith('m') ? 60_000 : 3_600_000));
+  return readSpan(draft.starts === 'now' || hasBegun() ? null : draft.start, draft.lasts === 'until' ? draft.end : milliseconds(draft.lasts));
 }
 
 /** The panel with the form. */
@@ -59,7 +84,7 @@ export function newSilence() {
   fillFromLink();
   const matchers = draftMatchers();
   const span = draftSpan();
-  return html`<section class="panel pad" aria-labelledby="new-title"><h2 id="new-title">New silence</h2>
+  return html`<section class="panel pad" aria-labelledby="new-title"><h2 id="new-title" tabindex="-1">${draft.edited ? 'Edit silence' : 'New silence'}</h2>
     <form class="plan" @submit=${submit}>
       <div class="plan-fields">${what()}${when()}
         <label class="field">Reason (optional)<input name="comment" maxlength="4096" autocomplete="off" .value=${draft.comment}
@@ -71,7 +96,8 @@ export function newSilence() {
         ${matchers.length && (draft.all || preview.data?.needs_all) ? html`<label class="check-field"><input type="checkbox" name="all" .checked=${draft.all}
           @change=${({ target }) => change({ all: target.checked })}> Allow matchers that match every alert, or all that lack a label</label>` : nothing}
         <p><button class="button primary" data-act="silence" ?disabled=${isSending(FORM) || !matchers.length || !!span.problem}>
-          ${draft.starts === 'now' ? 'Silence now' : 'Plan silence'}</button></p></div>
+          ${draft.edited ? 'Save changes' : draft.starts === 'now' ? 'Silence now' : 'Plan silence'}</button>
+          ${draft.edited ? html`<button type="button" class="button" @click=${reset}>Discard changes</button>` : nothing}</p></div>
     </form></section>`;
 }
 
@@ -123,10 +149,10 @@ function when() {
   // a chosen day stays the same when the form is open past midnight
   const chosen = presets[draft.starts] && (presets[draft.starts] !== draft.start || !starts.some(([name]) => name === draft.starts)) ? 'other' : draft.starts;
   const nextHour = () => toField(serverNow() + 3_600_000).replace(/\d\d$/, '00');
-  return html`<fieldset><legend>Starts</legend>
+  return html`${hasBegun() ? nothing : html`<fieldset><legend>Starts</legend>
       ${radios('starts', starts, chosen, (name) => change({ starts: name, start: presets[name] ?? (draft.start || nextHour()) }))}
-      ${chosen === 'other' ? timeField('start', 'Start') : nothing}</fieldset>
-    <fieldset><legend>Lasts</legend>
+      ${chosen === 'other' ? timeField('start', 'Start') : nothing}</fieldset>`}
+    <fieldset><legend>${hasBegun() ? 'Lasts from now' : 'Lasts'}</legend>
       ${radios('lasts', [...DURATIONS, ['until', 'Until a time']], draft.lasts, (lasts) => change({ lasts, end: draft.lasts === 'until' ? draft.end : toField(draftSpan().until ?? serverNow()) }))}
       ${draft.lasts === 'until' ? timeField('end', 'End') : nothing}</fieldset>`;
 }
@@ -179,12 +205,27 @@ async function submit(event) {
   const matchers = draftMatchers();
   if (problem || !matchers.length) return;
   const iso = (time) => new Date(time).toISOString();
-  const saved = await silence(FORM, {
+  const request = {
     matchers, comment: draft.comment.trim(), all: draft.all, from: from === null ? undefined : iso(from),
     ...(draft.lasts === 'until' ? { until: iso(until) } : { duration: draft.lasts }),
     describe: (created) => (created.state === 'pending' ? `Planned from ${spanText(created.starts_at, created.ends_at)}` : undefined),
-  });
-  if (!saved) return;
-  draft = EMPTY;
+  };
+  if (!await silence(FORM, draft.edited ? changesOf(draft.edited, request) : request)) return;
+  reset();
   if (route.view === 'silences') updateQuery({ node: '', cluster: '' });
+}
+
+/** Leaves out what the user has not changed, so that a colleague's edit of it stays, and a time keeps its seconds. */
+function changesOf(edited, request) {
+  const unless = (isUnchanged, value) => (isUnchanged ? undefined : value);
+  const isShown = (time, stored) => time && toField(time) === toField(stored);
+  return {
+    ...request,
+    id: edited.id,
+    matchers: unless(String(request.matchers) === String(matchersFrom(conditionsOf(edited.matchers))), request.matchers),
+    comment: unless(request.comment === edited.comment, request.comment),
+    // the server takes any past start for now
+    from: unless(hasBegun() || isShown(request.from, edited.starts_at), request.from ?? new Date(0).toISOString()),
+    until: unless(isShown(request.until, edited.ends_at), request.until),
+  };
 }

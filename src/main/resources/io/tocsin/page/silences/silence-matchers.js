@@ -8,6 +8,7 @@ import { equal } from './silence-actions.js';
 const MAX_NODES = 8;
 const MAX_LABELS = 8;
 const MATCHER = /^[^\s=!~]+(=|!=|!~)/;
+const PLAIN_LIST = /^([\w.]+)=~"((?:[\w:/@ |-]|\\\\\.)+)"$/;
 const EXACT = /^([^\s=!~"]+)=(?!~)(?:"([^"\\]*)"|([^"]*))$/;
 
 /** The suggestions of each list of nodes, as there may be thousands and the page renders every second. */
@@ -15,7 +16,7 @@ const ofNodes = new WeakMap();
 
 /** "team=db"; a node by its name alone. */
 export function conditionText({ name, value, text }) {
-  return text ?? (name === 'node' ? value : `${name}=${value}`);
+  return text ? matcherText(text) : (name === 'node' ? value : `${name}=${value}`);
 }
 
 /** Whether two conditions are the same. */
@@ -42,10 +43,24 @@ export function matchersFrom(conditions) {
     .concat(conditions.filter((one) => one.text).map((one) => one.text));
 }
 
+/**
+ * The conditions of a stored silence. A list of nodes becomes one for each, so that a further node joins it.
+ * @param {string[]} matchers
+ */
+export function conditionsOf(matchers) {
+  const label = (matcher) => /^[^=!~]*/.exec(matcher)[0];
+  return matchers.flatMap((text) => {
+    // two matchers of one label must both hold, and are no alternatives
+    if (text.startsWith('__') || matchers.some((other) => other !== text && label(other) === label(text))) return [{ text }];
+    const [, name, list] = PLAIN_LIST.exec(text) ?? [];
+    return name ? list.replaceAll('\\', '').split('|').map((value) => ({ name, value })) : EXACT.test(text) ? typedConditions(text) : [{ text }];
+  });
+}
+
 /** A stored matcher as people read it: a list of plain values without its escapes, and a list of alerts as their number. */
 export function matcherText(matcher) {
   if (/^__severity__=(?:"info"|~"info\|warning")$/.test(matcher)) return `up to ${matcher.includes('warning') ? 'warning' : 'info'}`;
-  const [, name, list] = /^([\w.]+)=~"((?:[\w:/@ |-]|\\\\\.)+)"$/.exec(matcher) ?? [];
+  const [, name, list] = PLAIN_LIST.exec(matcher) ?? [];
   const values = list?.replaceAll('\\', '').split('|');
   if (name === '__alert_id__') return `${values.length.toLocaleString('en-GB')} selected alert${values.length === 1 ? '' : 's'}`;
   return values?.length > 1 ? `${name}=${values.map((value) => `"${value}"`).join(' or ')}` : matcher;

@@ -1,5 +1,5 @@
 /**
- * Silences and maintenance windows with the number of alerts that each holds back, and a form for a new silence.
+ * Silences and maintenance windows with the number of alerts that each holds back, and a form to create or edit one.
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
@@ -8,8 +8,8 @@ import { pluralize } from '../format.js';
 import { iconLabel } from '../icons.js';
 import { timeText } from '../planned-time.js';
 import { cachedGet } from '../query-cache.js';
-import { expire, isSending, silenceResult } from './silence-actions.js';
-import { newSilence } from './silence-form.js';
+import { expire, extendButton, isSending, silenceResult } from './silence-actions.js';
+import { edit, newSilence } from './silence-form.js';
 import { matcherText } from './silence-matchers.js';
 import { loadingText } from '../ui.js';
 
@@ -44,16 +44,24 @@ function matchersText({ matchers }) {
   return matchers.map(matcherText).join(' ');
 }
 
+/** Who has ended a silence by hand, and when. Its row has the times that were planned. */
+function earlyEnd({ planned_starts_at: planned, ends_at: end, expired_by: by }) {
+  if (!planned) return nothing;
+  return html`<div class="small">${Date.parse(planned) > Date.parse(end) ? 'cancelled' : 'ended'}${by ? html` by <bdi>${by}</bdi>` : nothing} on ${timeText(end)}</div>`;
+}
+
 function row(one) {
   const [icon, state] = STATES[one.state];
-  const ends = one.kind === 'silence' && one.state !== 'expired' && mayChange('silence', one);
+  const changes = one.kind === 'silence' && one.state !== 'expired' && mayChange('silence', one);
   return html`<tr><td class="title"><code>${matchersText(one)}</code>${one.comment ? html`<div class="small">${one.comment}</div>` : nothing}</td>
-    <td>${iconLabel(icon, state)}</td>
+    <td>${iconLabel(icon, state)}${earlyEnd(one)}</td>
     <td class="right" data-label="suppressed">${one.alerts === undefined || one.state !== 'active' ? '–' : pluralize(one.alerts, 'alert')}</td>
-    <td class="nowrap" data-label="from">${timeText(one.starts_at)}</td>
-    <td class="nowrap" data-label="until">${timeText(one.ends_at)}</td>
+    <td class="nowrap" data-label="from">${timeText(one.planned_starts_at ?? one.starts_at)}</td>
+    <td class="nowrap" data-label="until">${timeText(one.planned_ends_at ?? one.ends_at)}</td>
     <td data-label="by">${one.created_by ?? `maintenance ${one.id}`}</td>
-    <td class="right">${ends ? html`<button class="button" data-act="expire" aria-label="Expire the silence ${matchersText(one)}"
+    <td class="right nowrap">${changes ? html`${extendButton('list', one.id, one.ends_at, matchersText(one))}
+      <button class="button" data-act="edit" aria-label="Edit the silence ${matchersText(one)}" @click=${() => edit(one)}>Edit</button>
+      <button class="button" data-act="expire" aria-label="Expire the silence ${matchersText(one)}"
       ?disabled=${isSending('list')} @click=${() => expire('list', one.id)}>Expire</button>` : nothing}</td></tr>`;
 }
 

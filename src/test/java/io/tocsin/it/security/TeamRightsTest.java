@@ -181,7 +181,14 @@ class TeamRightsTest {
 
         JsonObject silence = JsonObject.of("matchers", JsonArray.of("team=db"), "for", "365d");
         onlyDb("POST /api/v1/silence-preview", "", silence);
-        onlyDb("DELETE /api/v1/silences/{id}", onlyDb("POST /api/v1/silences", "", silence), none);
+        String ofDb = onlyDb("POST /api/v1/silences", "", silence);
+        assertThat(onlyDb("POST /api/v1/silences/{id}", ofDb, JsonObject.of("extend", true, "for", "1h")))
+                .isEqualTo(ofDb);
+        assertThat(as("dan", "silence", "edit", ofDb, "team=web").err()).contains("dan may change only what matches");
+        assertThat(as("root", "silence", "extend", ofDb, "--for", "1h", "-o", "json")
+                        .out())
+                .contains(ofDb, "account_matchers");
+        onlyDb("DELETE /api/v1/silences/{id}", ofDb, none);
         String first =
                 onlyDb("POST /api/v2/silences", "", ofAmtool("team", "db"), 200).getString("silenceID");
         String edited = onlyDb(

@@ -148,6 +148,39 @@ class OutageResponsesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void extendedSilenceOfAnOutageCoversWhatItDidAndNoMore(boolean restart) throws Exception {
+        openWithTeams(TEAMS);
+        Alert outage = die(servers(1, 5));
+        site.silence(300, "alertname=" + outage.alertType(), "cluster=default", "subject=" + outage.subject());
+        forgetMessages(false);
+        site.kill(servers(21, 28));
+        site.run(120);
+        assertThat(everything()).containsExactly("ann-phone fired");
+        site.extendSilence(3600);
+        forgetMessages(restart);
+        site.run(600);
+        assertThat(everything()).containsExactly("ann-phone escalated");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void silenceThatWasMadeBeforeARackIsLostCoversAllOfItAfterAnExtensionToo(boolean restart) throws Exception {
+        open(TEAMS, 60, SCRAPED, number -> (number == 4 ? "team=db" : "team=web") + " rack=r" + (number <= 4 ? 1 : 2));
+        String subject = die(servers(1, 3)).subject();
+        comeBack(servers(1, 3), 1200);
+        site.silence(300, "alertname=nodes_unreachable", "cluster=default", "subject=" + subject);
+        forgetMessages(false);
+        die(servers(1, 3));
+        site.extendSilence(3600);
+        assertThat(everything()).isEmpty();
+        forgetMessages(restart);
+        site.kill(servers(4, 4));
+        site.run(750);
+        assertThat(everything()).isEmpty();
+    }
+
+    @ParameterizedTest
     @CsvSource({"subject, false", "subject, true", "id, false", "id, true"})
     void teamThatLosesServersAfterAnotherHasSilencedIsPaged(String by, boolean restart) throws Exception {
         openWithTeams(TEAMS);

@@ -281,6 +281,16 @@ final class Site implements AutoCloseable {
         commit();
     }
 
+    /** Has the latest silence last for so long from now, as an edit does. */
+    void extendSilence(int seconds) {
+        Instant now = at(second);
+        Silence last = silences.remove(silences.size() - 1);
+        silences.add(
+                last.editedTo(new Silence("next", last.matchers(), now, now.plusSeconds(seconds), "bob", "", now)));
+        simulator.monitor().silence(SilenceIndex.of(silences), now);
+        commit();
+    }
+
     /** By somebody who is on no rota, and so for everybody. */
     void acknowledge(Alert alert) {
         execute(new Command.Acknowledge(alert.id(), "dora", null, null, null));

@@ -14,6 +14,7 @@ import io.tocsin.monitor.lane.FixedOwnership;
 import io.tocsin.monitor.port.SilenceRequests;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.silence.AccountScope;
+import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.silence.Silences;
 import io.tocsin.store.MemoryRecords;
 import io.vertx.core.Future;
@@ -22,7 +23,10 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
+import java.time.DayOfWeek;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -209,7 +213,7 @@ class SilenceVerticleTest {
         String id =
                 first.silences.caller().add(request(), AccountScope.ALL).await().getString("id");
         assertThat(second.get().isInForce(id, NOW)).isTrue();
-        first.silences.caller().expire(id, AccountScope.ALL).await();
+        first.silences.caller().expire(id, "bob", AccountScope.ALL).await();
         assertThat(second.get().isInForce(id, NOW)).isFalse();
     }
 
@@ -227,8 +231,114 @@ class SilenceVerticleTest {
     void silenceThatThisMemberHasNotSeenIsEndedByTheBeginningOfItsId() {
         storeSilence("0123456789abcdef");
 
-        assertThat(silences.expire("01234567", AccountScope.ALL).await().getString("state"))
+        assertThat(silences.expire("01234567", "bob", AccountScope.ALL).await().getString("state"))
                 .isEqualTo("expired");
+    }
+
+    private JsonObject edit(String id, String changes) {
+        return silences.edit(id, new JsonObject(changes).put("created_by", "bob"), AccountScope.ALL)
+                .await();
+    }
+
+    @Test
+    void editReachesAnotherMemberWithoutAGapAlsoIfItsClockIsBehind(Vertx vertx) {
+        FixedOwnership ownership = new FixedOwnership();
+        TestPorts first = TestPorts.create();
+        deploy(vertx, ownership.of("a"), first);
+        Silences second = deploy(vertx, ownership.of("b"), TestPorts.create());
+        Instant begin = NOW.minusSeconds(600);
+        store.save(new Silence(
+                "s", List.of(LabelMatcher.equal("node", "n1")), begin, NOW.plusSeconds(60), "ann", "disks", begin));
+        SilenceRequests member = first.silences.caller();
+
+        member.edit("s", JsonObject.of("extend", true, "for", "1h", "created_by", "bob"), AccountScope.ALL)
+                .await();
+        assertThat(second.get().silences())
+                .containsExactly(new Silence(
+                        "s",
+                        List.of(LabelMatcher.equal("node", "n1")),
+                        begin,
+                        NOW.plusSeconds(3660),
+                        "bob",
+                        "disks",
+                        NOW,
+                        List.of(),
+                        begin,
+                        null));
+
+        member.edit("s", JsonObject.of("matchers", JsonArray.of("node=~n1|n2"), "created_by", "cem"), AccountScope.ALL)
+                .await();
+        for (Instant at : List.of(NOW.minusNanos(1), NOW, NOW.plusSeconds(3659))) {
+            assertThat(second.stored()).filteredOn(one -> one.active(at)).hasSize(1);
+        }
+        assertThat(second.find("s").orElseThrow().earlyEnd().by()).isEqualTo("cem");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            {"matchers": ["instance="]}             ; confirm this with --all
+            {"matchers": ["node=~("]}               ; matchers:
+            {"until": "2026-03-02T09:00:00Z"}       ; is not after the present time
+            {"for": "1h", "until": "18:00"}         ; for: cannot be combined with until
+            {"extend": true}                        ; for: is missing
+            {"extend": "yes", "for": "5m"}          ; allowed: true or false
+            {"extend": true, "until": "10:30"}      ; lasts until 2026-03-02 11:00 UTC already
+            {"from": "22:00", "for": "3h"}          ; the silence has begun
+            """)
+    void refusedEditChangesNothing(String changes, String reason) {
+        String id = add().getString("id");
+        List<Silence> before = store.stored();
+
+        assertThatThrownBy(() -> edit(id, changes))
+                .isInstanceOfSatisfying(
+                        ReplyException.class,
+                        refusal -> assertThat(refusal.failureCode()).isEqualTo(Failure.INVALID))
+                .hasMessageContaining(reason);
+        assertThat(store.stored()).isEqualTo(before);
+    }
+
+    @Test
+    void editDoesNotBringBackASilenceThatAColleagueEndsMeanwhile() {
+        String id = add().getString("id");
+        store.beforeSaving = () -> store.save(store.stored().get(0).endedBy("cem", NOW));
+
+        assertThatThrownBy(() -> edit(id, "{\"for\": \"2h\"}")).hasMessageContaining("has just changed");
+        assertThatThrownBy(() -> edit(id, "{\"for\": \"2h\"}"))
+                .hasMessageStartingWith("cem has ended or replaced this silence");
+        assertThat(store.stored()).noneMatch(one -> one.active(NOW));
+    }
+
+    @Test
+    void silenceThatHasRunOutIsExtendedFromNowByANewOne() {
+        Instant begin = NOW.minusSeconds(600);
+        store.save(new Silence(
+                "s", List.of(LabelMatcher.equal("node", "n1")), begin, NOW.minusSeconds(60), "ann", "disks", begin));
+
+        assertThat(edit("s", "{\"extend\": true, \"for\": \"1h\"}").getInstant("ends_at"))
+                .isEqualTo(NOW.plusSeconds(3600));
+        assertThat(store.stored()).extracting(Silence::startsAt).containsExactly(begin, NOW);
+    }
+
+    @Test
+    void maintenanceWindowIsNeitherEditedNorEnded(Vertx vertx) {
+        TestPorts served = TestPorts.create();
+        MaintenanceSettings window = new MaintenanceSettings(
+                "backup",
+                Set.of(DayOfWeek.MONDAY),
+                LocalTime.MIN,
+                LocalTime.NOON,
+                ZoneOffset.UTC,
+                List.of(LabelMatcher.equal("node", "n1")),
+                "");
+        deploy(vertx, Ownership.alone(null), served).replaceWindows(List.of(window), NOW);
+        SilenceRequests member = served.silences.caller();
+
+        assertThatThrownBy(
+                        () -> member.edit("backup", request(), AccountScope.ALL).await())
+                .hasMessageStartingWith("backup is a maintenance window");
+        assertThatThrownBy(
+                        () -> member.expire("backup", "bob", AccountScope.ALL).await())
+                .hasMessageStartingWith("backup is a maintenance window");
     }
 
     @Test

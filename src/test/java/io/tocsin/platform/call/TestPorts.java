@@ -142,7 +142,12 @@ public final class TestPorts {
             }
 
             @Override
-            public Future<JsonObject> expire(String id, AccountScope scope) {
+            public Future<JsonObject> edit(String id, JsonObject changes, AccountScope scope) {
+                return answer("edit", changes.copy().put("silence_id", id));
+            }
+
+            @Override
+            public Future<JsonObject> expire(String id, String by, AccountScope scope) {
                 return answer("expire", JsonObject.of("silence_id", id));
             }
 
