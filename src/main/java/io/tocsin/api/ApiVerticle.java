@@ -278,7 +278,7 @@ public final class ApiVerticle extends VerticleBase {
                         ports.targets().caller())
                 .routes());
         routes.add(new ReportRoutes(reports).routes());
-        routes.add(new StatisticsRoutes(reads, sources.history(), sources.clock()).routes());
+        routes.add(new StatisticsRoutes(reads, sources.history(), sources.clock(), timeZone).routes());
         routes.add(new RuleRoutes(
                         ports.rules(), ports.monitor().queries().caller(), reads, sources.history(), this::reloadAccess)
                 .routes());

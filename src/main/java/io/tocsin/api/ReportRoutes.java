@@ -53,7 +53,7 @@ final class ReportRoutes {
 
     private void problems(RoutingContext ctx) {
         RequestParameters parameters = RequestParameters.of(ctx);
-        Period period = period(parameters, "7d");
+        Period period = period(parameters, "7d", reports::period);
         ProblemFilter filter = new ProblemFilter(
                 parameters.constants("state", AlertState.values()),
                 parameters.constants("severity", Severity.values()),
@@ -72,7 +72,7 @@ final class ReportRoutes {
 
     private void report(RoutingContext ctx) {
         RequestParameters parameters = RequestParameters.of(ctx);
-        Period period = period(parameters, Period.LAST_WEEK);
+        Period period = period(parameters, Period.LAST_WEEK, reports::period);
         Set<ReportCsv.Table> tables = parameters.constants("csv", ReportCsv.Table.values());
         if (tables.size() > 1) {
             throw HttpFault.invalid("csv: found " + tables.size() + " tables; allowed: one");
@@ -85,10 +85,16 @@ final class ReportRoutes {
         }
     }
 
-    private Period period(RequestParameters parameters, String usualSince) {
+    /** Reads a period as {@link Reports#period} does. */
+    interface PeriodReader {
+        Period read(String since, String until, ZoneId zone);
+    }
+
+    /** The period that the parameters {@code since}, {@code until} and {@code time_zone} name. */
+    static Period period(RequestParameters parameters, String usualSince, PeriodReader reader) {
         ZoneId zone = parameters.zone("time_zone");
         try {
-            return reports.period(
+            return reader.read(
                     Objects.requireNonNullElse(parameters.text("since"), usualSince), parameters.text("until"), zone);
         } catch (DateTimeException | IllegalArgumentException invalid) {
             throw HttpFault.invalid(invalid.getMessage());

@@ -1,5 +1,6 @@
 package io.tocsin.api;
 
+import io.tocsin.report.Period;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;
@@ -10,43 +11,58 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Serves statistics of past alerts. */
 final class StatisticsRoutes {
     private static final int MAX_NOISIEST = 20;
 
+    /** The CSV of a report has all nodes. */
+    private static final int MAX_NODES = 100;
+
     private final BlockingReads reads;
     private final History history;
     private final Clock clock;
+    private final Supplier<ZoneId> zone;
 
-    StatisticsRoutes(BlockingReads reads, History history, Clock clock) {
+    StatisticsRoutes(BlockingReads reads, History history, Clock clock, Supplier<ZoneId> zone) {
         this.reads = reads;
         this.history = history;
         this.clock = clock;
+        this.zone = zone;
     }
 
     List<HttpRoute> routes() {
         return List.of(
-                HttpRoute.get("/api/v1/stats", Access.VIEWER, this::stats).parameters("since"));
+                HttpRoute.get("/api/v1/stats", Access.VIEWER, this::stats).parameters("since", "until", "time_zone"));
     }
 
     private void stats(RoutingContext ctx) {
-        Duration window = RequestParameters.of(ctx).duration("since", Duration.ofHours(24));
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-        Instant since = now.minus(window);
-        Responses.send(ctx, reads.read(() -> encode(history.stats(since), since, now)));
+        Period period = ReportRoutes.period(
+                RequestParameters.of(ctx),
+                "24h",
+                (since, until, other) -> Period.parse(since, until, other == null ? zone.get() : other, now));
+        // a period that ends now has the alerts of this very millisecond too
+        Instant end = period.until().equals(now) ? now.plusMillis(1) : period.until();
+        Responses.send(ctx, reads.read(() -> encode(history.stats(period.from(), end), period.from(), period.until())));
     }
 
     private static JsonObject encode(History.Stats stats, Instant since, Instant until) {
         JsonObject receivers = new JsonObject();
         stats.byReceiver().forEach((receiver, states) -> receivers.put(receiver, counts(states)));
+        Map<String, AlertStatistics> nodes = AlertStatistics.mostFiredFirst(stats.nodes()).stream()
+                .limit(MAX_NODES)
+                .collect(Collectors.toMap(node -> node, stats.nodes()::get));
+        Map<String, Long> byNode = stats.byNode();
+        byNode.keySet().retainAll(nodes.keySet());
         JsonObject json = new JsonObject()
                 .put("since", since.toString())
                 .put("until", until.toString())
@@ -57,10 +73,10 @@ final class StatisticsRoutes {
                 .put("by_rule", counts(stats.byRule()))
                 .put("by_type", counts(stats.byType()))
                 .put("by_severity", counts(stats.bySeverity()))
-                .put("by_node", counts(stats.byNode()));
+                .put("by_node", counts(byNode));
         means(json, "rule", stats.rules());
         means(json, "severity", stats.severities());
-        means(json, "node", stats.nodes());
+        means(json, "node", nodes);
         return json.put("noisiest", noisiest(stats.rules()))
                 .put("by_receiver", receivers)
                 .put("suppressed", counts(stats.suppressed()))
@@ -84,17 +100,14 @@ final class StatisticsRoutes {
 
     private static JsonArray noisiest(Map<String, AlertStatistics> rules) {
         JsonArray noisiest = new JsonArray();
-        rules.entrySet().stream()
-                .sorted(Map.Entry.<String, AlertStatistics>comparingByValue(
-                                Comparator.comparingLong(AlertStatistics::fired).reversed())
-                        .thenComparing(Map.Entry.comparingByKey()))
+        AlertStatistics.mostFiredFirst(rules).stream()
                 .limit(MAX_NOISIEST)
                 .forEach(rule -> noisiest.add(new JsonObject()
-                        .put("rule", rule.getKey())
-                        .put("fired", rule.getValue().fired())
-                        .put("resolved", rule.getValue().resolved())
-                        .put("mtta_seconds", rule.getValue().meanAckSeconds())
-                        .put("mttr_seconds", rule.getValue().meanResolveSeconds())));
+                        .put("rule", rule)
+                        .put("fired", rules.get(rule).fired())
+                        .put("resolved", rules.get(rule).resolved())
+                        .put("mtta_seconds", rules.get(rule).meanAckSeconds())
+                        .put("mttr_seconds", rules.get(rule).meanResolveSeconds())));
         return noisiest;
     }
 

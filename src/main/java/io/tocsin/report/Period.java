@@ -22,6 +22,9 @@ public record Period(Instant from, Instant until, ZoneId zone) {
     /** The calendar week before the present one, from Monday to Sunday. */
     public static final String LAST_WEEK = "last-week";
 
+    /** The calendar month before the present one. */
+    public static final String LAST_MONTH = "last-month";
+
     /** The latest weekend that has begun, from Friday 17:00 until Monday 09:00. */
     public static final String WEEKEND = "weekend";
 
@@ -36,8 +39,8 @@ public record Period(Instant from, Instant until, ZoneId zone) {
     /**
      * Reads the two ends of a period.
      *
-     * @param since a duration back from now, a date, a time with or without an offset, {@link #LAST_WEEK} or {@link #WEEKEND}
-     * @param until the same without the two words; a date includes that day. Null for now, or for the end that a word implies
+     * @param since a duration back from now, a date, a time with or without an offset, {@link #LAST_WEEK}, {@link #LAST_MONTH} or {@link #WEEKEND}
+     * @param until the same without these words; a date includes that day. Null for now, or for the end that a word implies
      * @throws IllegalArgumentException beginning with the name of the parameter, with what was found and what is allowed
      */
     public static Period parse(String since, String until, ZoneId zone, Instant now) {
@@ -54,6 +57,7 @@ public record Period(Instant from, Instant until, ZoneId zone) {
     private static Period named(String word, ZoneId zone, Instant now) {
         return switch (word) {
             case LAST_WEEK -> lastWeek(zone, now);
+            case LAST_MONTH -> lastMonth(zone, now);
             case WEEKEND -> weekend(zone, now);
             default -> null;
         };
@@ -68,6 +72,14 @@ public record Period(Instant from, Instant until, ZoneId zone) {
                 zone);
     }
 
+    private static Period lastMonth(ZoneId zone, Instant now) {
+        LocalDate first = LocalDate.ofInstant(now, zone).withDayOfMonth(1);
+        return new Period(
+                first.minusMonths(1).atStartOfDay(zone).toInstant(),
+                first.atStartOfDay(zone).toInstant(),
+                zone);
+    }
+
     private static Period weekend(ZoneId zone, Instant now) {
         LocalDate friday = LocalDate.ofInstant(now, zone).with(TemporalAdjusters.previousOrSame(DayOfWeek.FRIDAY));
         ZonedDateTime begin = friday.atTime(17, 0).atZone(zone);
@@ -76,7 +88,7 @@ public record Period(Instant from, Instant until, ZoneId zone) {
     }
 
     private static Instant instant(String name, String text, boolean end, ZoneId zone, Instant now) {
-        String allowed = (end ? "" : LAST_WEEK + ", " + WEEKEND + ", ") + TIMES;
+        String allowed = (end ? "" : LAST_WEEK + ", " + LAST_MONTH + ", " + WEEKEND + ", ") + TIMES;
         return new TimeParser(zone, now).boundary(name, text, end, allowed);
     }
 

@@ -1,18 +1,25 @@
 package io.tocsin.report;
 
 import io.tocsin.model.Limit;
+import io.tocsin.model.NotificationState;
 import io.tocsin.model.Wire;
+import io.tocsin.store.AlertStatistics;
 import io.tocsin.store.AlertSummary;
+import io.tocsin.store.History;
+import io.tocsin.store.MessageLog;
 import io.tocsin.store.kept.SentMessage;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Writes reports as CSV (RFC 4180, UTF-8) for spreadsheets. Times are in the zone of the period, with their offset. A text that a
@@ -31,31 +38,71 @@ public final class ReportCsv {
         /** A row for each person. */
         PEOPLE,
         /** A row for each message to a person, and for each page to a service. */
-        MESSAGES
+        MESSAGES,
+        /** The alerts and their mean times in all, then a row for each severity, rule and node. */
+        STATISTICS,
+        /** A row for each receiver. */
+        NOTIFICATIONS
     }
 
-    private final Reports.Past past;
+    private final ZoneId zone;
     private final Buffer csv = Buffer.buffer();
 
-    private ReportCsv(Reports.Past past) {
-        this.past = past;
+    private ReportCsv(Period period, Object... names) {
+        this.zone = period.zone();
+        row(names);
     }
 
-    static Buffer of(Report report, Table table) {
-        ReportCsv writer = new ReportCsv(report.past());
-        switch (table) {
-            case NOISE -> writer.noise(report);
-            case PEOPLE -> writer.people(report);
-            case MESSAGES -> writer.messages(report);
+    private static ReportCsv table(Period period, String names) {
+        return new ReportCsv(period, (Object[]) names.split(","));
+    }
+
+    static Buffer statistics(Period period, History.Stats stats) {
+        ReportCsv writer = table(period, "by,name,fired,resolved,mtta_seconds,mttr_seconds");
+        writer.statistics("all", null, stats.all());
+        writer.statistics("severity", stats.severities());
+        writer.statistics("rule", stats.rules());
+        writer.statistics("node", stats.nodes());
+        return writer.csv;
+    }
+
+    private void statistics(String by, Map<String, AlertStatistics> byName) {
+        AlertStatistics.mostFiredFirst(byName).forEach(name -> statistics(by, name, byName.get(name)));
+    }
+
+    private void statistics(String by, String name, AlertStatistics one) {
+        row(by, name, one.fired(), one.resolved(), whole(one.meanAckSeconds()), whole(one.meanResolveSeconds()));
+    }
+
+    /** Spreadsheets of some countries read a decimal point as a date or as thousands. */
+    private static Long whole(Double seconds) {
+        return seconds == null ? null : Long.valueOf(Math.round(seconds));
+    }
+
+    static Buffer notifications(Period period, History.Stats stats, Map<String, MessageLog.Count> sent) {
+        ReportCsv writer = table(period, "receiver,messages,delivered,pending,skipped,failed");
+        Set<String> receivers = new TreeSet<>(stats.byReceiver().keySet());
+        receivers.addAll(sent.keySet());
+        for (String receiver : receivers) {
+            Map<String, Long> states = stats.byReceiver().getOrDefault(receiver, Map.of());
+            writer.row(
+                    receiver,
+                    sent.containsKey(receiver) ? sent.get(receiver).messages() : 0,
+                    states.getOrDefault(NotificationState.SENT.wire(), 0L),
+                    states.getOrDefault(NotificationState.PENDING.wire(), 0L),
+                    states.getOrDefault(NotificationState.SKIPPED.wire(), 0L),
+                    states.getOrDefault(NotificationState.FAILED.wire(), 0L));
         }
-        return writer.end();
+        return writer.csv;
     }
 
-    private void noise(Report report) {
-        header("alert_type,fired,consequences,silenced,problems,paged,paged_at_night,ended_by_itself,nobody_acted,"
-                + "marked_noise,marked_real,needless,needless_paged,tune");
+    static Buffer noise(Report report) {
+        ReportCsv writer = table(
+                report.period(),
+                "alert_type,fired,consequences,silenced,problems,paged,paged_at_night,ended_by_itself,nobody_acted,"
+                        + "marked_noise,marked_real,needless,needless_paged,tune");
         for (TypeNoise type : report.noise()) {
-            row(
+            writer.row(
                     type.alertType,
                     type.fired,
                     type.consequences,
@@ -71,12 +118,14 @@ public final class ReportCsv {
                     type.needlessPaged,
                     report.tuneCommand(type));
         }
+        return writer.end(report.past());
     }
 
-    private void people(Report report) {
-        header("name,hours_on_call,interruptions,at_night,at_weekend,pages,messages,push,sms,call");
+    static Buffer people(Report report) {
+        ReportCsv writer = table(
+                report.period(), "name,hours_on_call,interruptions,at_night,at_weekend,pages,messages,push,sms,call");
         for (PersonLoad load : report.people()) {
-            row(
+            writer.row(
                     load.name,
                     load.hoursOnCall(),
                     load.interruptions,
@@ -88,13 +137,14 @@ public final class ReportCsv {
                     load.messages.getOrDefault("sms", 0),
                     load.messages.getOrDefault("call", 0));
         }
+        return writer.end(report.past());
     }
 
-    private void messages(Report report) {
-        header("at,person,method,kind,outcome,night,weekend,first_alert_id");
-        for (Page one : report.past().messages()) {
+    static Buffer messages(Reports.Past past) {
+        ReportCsv writer = table(past.period(), "at,person,method,kind,outcome,night,weekend,first_alert_id");
+        for (Page one : past.messages()) {
             SentMessage message = one.message();
-            row(
+            writer.row(
                     message.at(),
                     message.person(),
                     one.method(),
@@ -104,6 +154,7 @@ public final class ReportCsv {
                     one.atWeekend(),
                     message.alertIds().stream().findFirst().orElse(null));
         }
+        return writer.end(past);
     }
 
     /** A row for each alert; those of one problem follow one another, the cause first. */
@@ -114,8 +165,9 @@ public final class ReportCsv {
                                 + "alert_type,node,subject,message,silenced,acted_by,verdict")
                         .split(",")));
         labels.forEach(label -> names.add("label_" + label));
-        ReportCsv writer = new ReportCsv(past);
-        writer.row(names.toArray());
+        // after the labels, as sheets refer to a column by its place
+        names.addAll(List.of("acknowledged_at", "seconds_to_acknowledge"));
+        ReportCsv writer = new ReportCsv(past.period(), names.toArray());
         for (Problem problem : problems) {
             problem.alerts().forEach(one -> {
                 List<Object> cells = new ArrayList<>(Arrays.asList(
@@ -123,7 +175,7 @@ public final class ReportCsv {
                         one.id(),
                         one.firedAt(),
                         one.resolvedAt(),
-                        seconds(one),
+                        seconds(one, one.resolvedAt()),
                         one.severity(),
                         one.key().cluster(),
                         one.key().alertType(),
@@ -134,17 +186,18 @@ public final class ReportCsv {
                         one.handling().actedBy(),
                         past.verdicts().get(one.id())));
                 labels.forEach(label -> cells.add(one.wording().labels().get(label)));
+                cells.addAll(Arrays.asList(one.acknowledgedAt(), seconds(one, one.acknowledgedAt())));
                 writer.row(cells.toArray());
             });
         }
-        return writer.end();
+        return writer.end(past);
     }
 
-    private static Long seconds(AlertSummary alert) {
-        return alert.resolvedAt() == null
+    /** The time from firing until an instant, which may be null. */
+    private static Long seconds(AlertSummary alert, Instant until) {
+        return until == null
                 ? null
-                : Long.valueOf(
-                        Duration.between(alert.firedAt(), alert.resolvedAt()).toSeconds());
+                : Long.valueOf(Duration.between(alert.firedAt(), until).toSeconds());
     }
 
     private static List<String> commonLabels(List<Problem> problems) {
@@ -162,10 +215,6 @@ public final class ReportCsv {
                 .toList();
     }
 
-    private void header(String names) {
-        csv.appendString(names + "\r\n");
-    }
-
     private void row(Object... cells) {
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < cells.length; i++) {
@@ -179,7 +228,7 @@ public final class ReportCsv {
             return quoted(text);
         }
         if (value instanceof Instant at) {
-            return TIME.format(at.atZone(past.period().zone()));
+            return TIME.format(at.atZone(zone));
         }
         return value == null ? "" : value instanceof Wire constant ? constant.wire() : value.toString();
     }
@@ -218,7 +267,7 @@ public final class ReportCsv {
         return (formulaFollows ? "'" : "") + reversed.reverse();
     }
 
-    private Buffer end() {
+    private Buffer end(Reports.Past past) {
         if (past.cutShort() != null) {
             row(past.cutShort());
         }

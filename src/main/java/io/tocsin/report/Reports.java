@@ -159,7 +159,17 @@ public final class Reports {
 
     /** One table of the figures of a period as CSV. */
     public Future<Buffer> reportCsv(Period period, ReportCsv.Table table) {
-        return run(() -> ReportCsv.of(figures(period), table));
+        return run(() -> switch (table) {
+            case NOISE -> ReportCsv.noise(figures(period));
+            case PEOPLE -> ReportCsv.people(figures(period));
+            case MESSAGES -> ReportCsv.messages(read(period, false));
+            case STATISTICS -> ReportCsv.statistics(period, store.history().stats(period.from(), period.until()));
+            case NOTIFICATIONS ->
+                ReportCsv.notifications(
+                        period,
+                        store.history().stats(period.from(), period.until()),
+                        store.messages().byReceiver(period.from(), period.until()));
+        });
     }
 
     /** The figures of a period as the text of a message. */

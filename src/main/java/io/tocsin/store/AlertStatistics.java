@@ -1,5 +1,9 @@
 package io.tocsin.store;
 
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
 /**
  * Statistics of alerts that fired.
  *
@@ -9,6 +13,14 @@ package io.tocsin.store;
  * @param meanResolveSeconds mean time from firing to resolution; null if none resolved
  */
 public record AlertStatistics(long fired, long resolved, Double meanAckSeconds, Double meanResolveSeconds) {
+    /** The names of some statistics, those with the most alerts first. */
+    public static List<String> mostFiredFirst(Map<String, AlertStatistics> byName) {
+        return byName.keySet().stream()
+                .sorted(Comparator.<String>comparingLong(name -> -byName.get(name).fired)
+                        .thenComparing(name -> name))
+                .toList();
+    }
+
     /** The sums that the means are computed from. */
     static final class Sums {
         private long fired;

@@ -41,7 +41,7 @@ public final class AlertSummaries {
     /** Begins with {@link Rows#ALERT}, of which the last two are null unless the alert has to be unpacked. */
     private static final String SELECT = "SELECT id, CASE WHEN " + COMPLETE + " THEN NULL ELSE document END,"
             + " CASE WHEN " + COMPLETE + " THEN NULL ELSE packed END, cluster, alert_type, subject, node, severity,"
-            + " fired_at, resolved_at, state, suppression, suppressed_by, acted_by";
+            + " fired_at, resolved_at, state, suppression, suppressed_by, acted_by, acknowledged_at";
 
     private static final String WORDING = ", message, labels";
     private static final String INCOMPLETE = "SELECT " + Rows.ALERT
@@ -139,7 +139,8 @@ public final class AlertSummaries {
                     !worded
                             ? null
                             : unpacked == null ? wording(row) : new Wording(unpacked.message(), unpacked.labels()),
-                    unpacked != null && unpacked.change());
+                    unpacked != null && unpacked.change(),
+                    Rows.instant(row, 15));
         }
 
         private String name(ResultSet row, int column) throws SQLException {
@@ -164,7 +165,7 @@ public final class AlertSummaries {
         }
 
         private Wording wording(ResultSet row) throws SQLException {
-            return new Wording(row.getString(15), labels.computeIfAbsent(row.getString(16), AlertSummaries::labels));
+            return new Wording(row.getString(16), labels.computeIfAbsent(row.getString(17), AlertSummaries::labels));
         }
     }
 

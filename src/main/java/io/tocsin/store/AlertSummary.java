@@ -17,6 +17,7 @@ import java.util.Map;
  * @param resolvedAt null while it is open
  * @param wording null unless it was asked for
  * @param change as {@link Alert#change}
+ * @param acknowledgedAt when it was first acknowledged, as the store remembers that; otherwise null
  */
 public record AlertSummary(
         String id,
@@ -27,7 +28,8 @@ public record AlertSummary(
         Instant resolvedAt,
         Handling handling,
         Wording wording,
-        boolean change) {
+        boolean change,
+        Instant acknowledgedAt) {
     /** In the order in which they fired. */
     public static final Comparator<AlertSummary> EARLIEST_FIRST =
             Comparator.comparing(AlertSummary::firedAt).thenComparing(AlertSummary::id);
@@ -42,7 +44,7 @@ public record AlertSummary(
             Instant resolvedAt,
             Handling handling,
             Wording wording) {
-        this(id, key, node, severity, firedAt, resolvedAt, handling, wording, false);
+        this(id, key, node, severity, firedAt, resolvedAt, handling, wording, false, null);
     }
 
     /** Of an alert that has fired, without its wording. */
@@ -57,7 +59,8 @@ public record AlertSummary(
                 end,
                 Handling.of(alert),
                 null,
-                alert.change());
+                alert.change(),
+                null);
     }
 
     /**

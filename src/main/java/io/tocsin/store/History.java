@@ -75,8 +75,8 @@ public interface History {
     /** The diagnostic with an id; empty if it is not stored. */
     Optional<Diagnostics.Entry> diagnostic(String id);
 
-    /** Statistics of the alerts that fired and began at an instant or later. */
-    Stats stats(Instant since);
+    /** Statistics of the alerts that fired at an instant or later, and before another. */
+    Stats stats(Instant since, Instant until);
 
     /** The number of alerts that were resolved at an instant or later. */
     long resolvedSince(Instant since);
@@ -129,7 +129,7 @@ public interface History {
      * @param rules per rule under the alert when it fired; an alert with two rules counts for both
      * @param byType the number that fired, per alert type
      * @param severities per severity
-     * @param nodes per node, for the 100 nodes with the most alerts
+     * @param nodes per node
      * @param byReceiver notifications per receiver and state, {@code slack -> {sent: 3, failed: 1}}
      * @param suppressed how many of the skipped ones a silence, a maintenance, a cause or flapping held back, per receiver
      * @param grouped how many shared a message or an incident with another one, per receiver

@@ -268,8 +268,8 @@ final class SqlHistory implements History {
     }
 
     @Override
-    public Stats stats(Instant since) {
-        return stats.since(since);
+    public Stats stats(Instant since, Instant until) {
+        return stats.within(since, until);
     }
 
     @Override

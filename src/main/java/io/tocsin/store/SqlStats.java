@@ -6,17 +6,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Statistics of a time window, in SQL. */
 final class SqlStats {
-    /** Only the nodes with the most alerts are returned. */
-    private static final int MOST_NODES = 100;
-
-    private static final String FIRED = " FROM alert WHERE began_at >= ? AND fired_at IS NOT NULL";
+    private static final String FIRED = " FROM alert WHERE fired_at >= ? AND fired_at < ?";
     private static final String SUMS = "COUNT(*), COUNT(acknowledged_at), SUM(acknowledged_at - fired_at),"
             + " COUNT(resolved_at), SUM(resolved_at - fired_at)";
 
@@ -33,17 +28,17 @@ final class SqlStats {
         this.rows = rows;
     }
 
-    History.Stats since(Instant since) {
-        Long from = MicrosColumn.of(since);
+    History.Stats within(Instant since, Instant until) {
+        Object[] period = {MicrosColumn.of(since), MicrosColumn.of(until)};
         return reader.read("reading statistics", h -> {
-            Groups groups = groups(h.getConnection(), from);
-            StatementBatch.each(h.getConnection(), NOTIFICATIONS, groups::addNotifications, from);
+            Groups groups = groups(h.getConnection(), period);
+            StatementBatch.each(h.getConnection(), NOTIFICATIONS, groups::addNotifications, period);
             return new History.Stats(
                     groups.all.statistics(),
                     statistics(groups.rules),
                     Collections.unmodifiableMap(groups.types),
                     statistics(groups.severities),
-                    most(statistics(groups.nodes)),
+                    statistics(groups.nodes),
                     Collections.unmodifiableMap(groups.byReceiver),
                     Collections.unmodifiableMap(groups.suppressed),
                     Collections.unmodifiableMap(groups.grouped));
@@ -106,13 +101,13 @@ final class SqlStats {
         }
     }
 
-    private Groups groups(Connection connection, Long from) throws SQLException {
+    private Groups groups(Connection connection, Object[] period) throws SQLException {
         Groups groups = new Groups();
         String by = "severity, node, alert_type, fired_by";
-        StatementBatch.each(connection, "SELECT " + by + ", " + SUMS + FIRED + " GROUP BY " + by, groups::add, from);
+        StatementBatch.each(connection, "SELECT " + by + ", " + SUMS + FIRED + " GROUP BY " + by, groups::add, period);
         if (groups.withoutRules) {
             // alerts that are older than the column fired_by have their rules in the document only
-            StatementBatch.each(connection, WITHOUT_RULES, row -> addRules(row, groups), from);
+            StatementBatch.each(connection, WITHOUT_RULES, row -> addRules(row, groups), period);
         }
         return groups;
     }
@@ -121,15 +116,6 @@ final class SqlStats {
         for (String rule : NameColumn.rules(rows.alert(row))) {
             Groups.of(groups.rules, rule).add(row.getLong(6), number(row, 4), number(row, 5));
         }
-    }
-
-    private static Map<String, AlertStatistics> most(Map<String, AlertStatistics> nodes) {
-        return nodes.entrySet().stream()
-                .sorted(Map.Entry.<String, AlertStatistics>comparingByValue(
-                                Comparator.comparingLong(AlertStatistics::fired).reversed())
-                        .thenComparing(Map.Entry.comparingByKey()))
-                .limit(MOST_NODES)
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (a, b) -> a, TreeMap::new));
     }
 
     private static Long number(ResultSet row, int column) throws SQLException {

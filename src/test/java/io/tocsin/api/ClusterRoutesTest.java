@@ -122,6 +122,21 @@ class ClusterRoutesTest {
     }
 
     @Test
+    void statisticsEndWithTheirPeriod() throws Exception {
+        api.get("/api/v1/stats?since=last-week&time_zone=Europe/Vienna");
+        assertThat(api.history.since).hasToString("2026-02-15T23:00:00Z");
+        assertThat(api.history.until).hasToString("2026-02-22T23:00:00Z");
+
+        api.get("/api/v1/stats?since=last-month");
+        assertThat(api.history.since).hasToString("2026-02-01T00:00:00Z");
+        assertThat(api.history.until).hasToString("2026-03-01T00:00:00Z");
+
+        JsonObject stats =
+                api.get("/api/v1/stats?since=2026-01-01&until=2026-01-31").bodyAsJsonObject();
+        assertThat(api.history.until).hasToString("2026-02-01T00:00:00Z").hasToString(stats.getString("until"));
+    }
+
+    @Test
     void wrongWindowIsRefused() throws Exception {
         for (String since : new String[] {"yesterday", "0s", "-1h", "99999999999999999d"}) {
             var response = api.get("/api/v1/stats?since=" + since);

@@ -25,6 +25,7 @@ final class FakeHistory implements History {
     volatile Query lastQuery;
     volatile Diagnostics.Query lastDiagnosticsQuery;
     volatile Instant since;
+    volatile Instant until;
     volatile String thread;
     volatile Exception fault;
 
@@ -105,8 +106,9 @@ final class FakeHistory implements History {
     }
 
     @Override
-    public Stats stats(Instant from) {
+    public Stats stats(Instant from, Instant to) {
         visit();
+        until = to;
         since = from;
         return new Stats(
                 new AlertStatistics(3, 1, 12.5, null),

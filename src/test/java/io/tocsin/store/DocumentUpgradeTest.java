@@ -78,7 +78,7 @@ class DocumentUpgradeTest {
         }
         History.Query search = new History.Query(null, null, null, null, null, null, "memory AT 90", null, null, 1000);
         assertThat(store.history().alerts(search).alerts()).hasSameSizeAs(lives);
-        assertThat(store.history().stats(T0).byReceiver())
+        assertThat(store.history().stats(T0, T0.plusSeconds(86_400)).byReceiver())
                 .isEqualTo(Map.of("slack", Map.of("sent", lives.size() - 1L, "pending", 1L)));
     }
 

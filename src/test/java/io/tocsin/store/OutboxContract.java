@@ -323,7 +323,9 @@ abstract class OutboxContract {
         due("pagerduty", 1)
                 .forEach(one ->
                         done(store.outbox().record(one, attempt(1, "sent"), NotificationState.SENT, null, null)));
-        assertThat(store.history().stats(T0.minusSeconds(3600)).grouped())
+        assertThat(store.history()
+                        .stats(T0.minusSeconds(3600), T0.plusSeconds(86_400))
+                        .grouped())
                 .containsExactly(Map.entry("pagerduty", 1L), Map.entry("slack", 2L));
     }
 

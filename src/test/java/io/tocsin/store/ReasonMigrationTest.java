@@ -98,8 +98,10 @@ class ReasonMigrationTest {
                         store.history().notifications(one.alert().id()).get(0);
                 reasons.put(one.alert().subject(), stored.reason());
             }
-            assertThat(store.history().stats(T0).suppressed()).isEqualTo(Map.of("slack", 1L));
-            assertThat(store.history().stats(T0).grouped()).isEqualTo(Map.of("slack", 2L));
+            assertThat(store.history().stats(T0, T0.plusSeconds(86_400)).suppressed())
+                    .isEqualTo(Map.of("slack", 1L));
+            assertThat(store.history().stats(T0, T0.plusSeconds(86_400)).grouped())
+                    .isEqualTo(Map.of("slack", 2L));
         }
         reasons.values().removeIf(Objects::isNull);
         assertThat(reasons)

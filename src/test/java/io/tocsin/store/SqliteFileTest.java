@@ -550,7 +550,9 @@ class SqliteFileTest {
             assertThat(restored.muted())
                     .as("the first version did not store it")
                     .isEmpty();
-            assertThat(store.history().stats(SampleTransactions.T0).byRule())
+            assertThat(store.history()
+                            .stats(SampleTransactions.T0, SampleTransactions.T0.plusSeconds(86_400))
+                            .byRule())
                     .containsOnly(Map.entry("memory is above 85 percent", 1L));
         }
     }

@@ -918,7 +918,7 @@ abstract class StoreContract {
                 change(withRules(life("main", "n1", 1, 1, AlertState.RESOLVED), "warning")),
                 change(withRules(life("main", "n1", 2, 1, AlertState.ACKNOWLEDGED), "warning", "critical")),
                 change(withRules(life("main", "n2", 1, 1, AlertState.FIRING), "warning")))));
-        History.Stats stats = store.history().stats(T0);
+        History.Stats stats = store.history().stats(T0, T0.plusSeconds(86_400));
         assertThat(stats.all()).isEqualTo(new AlertStatistics(3, 1, 60.0, 120.0));
         assertThat(stats.rules())
                 .containsOnly(
@@ -931,11 +931,12 @@ abstract class StoreContract {
                         Map.entry("n2", new AlertStatistics(1, 0, null, null)));
         assertThat(store.history().resolvedSince(at(150))).isEqualTo(1);
         assertThat(store.history().resolvedSince(at(151))).isZero();
-        assertThat(store.history().stats(at(1)).all()).isEqualTo(new AlertStatistics(0, 0, null, null));
+        assertThat(store.history().stats(at(31), T0.plusSeconds(86_400)).all())
+                .isEqualTo(new AlertStatistics(0, 0, null, null));
     }
 
     @Test
-    void statisticsCountAlertsThatFiredSince() {
+    void statisticsCountAlertsThatFiredInTheirPeriod() {
         long epoch = store.claim("main").epoch();
         Life early = life("main", "n0", 1, 1, AlertState.FIRING, at(-10), "m");
         Life firing = life("main", "n1", 1, 1, AlertState.FIRING);
@@ -952,14 +953,18 @@ abstract class StoreContract {
         done(store.commit(SampleTransactions.of("main", epoch)));
         // the document of the resolved alert has no acknowledgement
         done(store.commit(SampleTransactions.of("main", epoch, change(over))));
-        History.Stats stats = store.history().stats(T0);
+        History.Stats stats = store.history().stats(at(30), T0.plusSeconds(86_400));
+        History.Stats before = store.history().stats(T0, at(30));
+        assertThat(before.byNode()).containsOnly(Map.entry("n0", 1L));
+        assertThat(before.byReceiver()).containsOnly(Map.entry("slack", Map.of("pending", 1L)));
         assertThat(stats.fired()).isEqualTo(2);
         assertThat(stats.meanAckSeconds()).isCloseTo(60, within(1e-6));
         assertThat(stats.meanResolveSeconds()).isCloseTo(120, within(1e-6));
         assertThat(stats.byType()).containsOnly(Map.entry("memory_usage", 2L));
         assertThat(stats.bySeverity()).containsOnly(Map.entry("warning", 2L));
         assertThat(stats.byReceiver()).containsOnly(Map.entry("slack", Map.of("pending", 1L)));
-        assertThat(store.history().stats(at(1)).meanAckSeconds()).isNull();
+        assertThat(store.history().stats(at(31), T0.plusSeconds(86_400)).meanAckSeconds())
+                .isNull();
     }
 
     @Test
@@ -974,9 +979,10 @@ abstract class StoreContract {
         // another rule keeps it open later
         done(store.commit(SampleTransactions.of(
                 "main", epoch, change(withRules(life("main", "n1", 1, 3, AlertState.RESOLVED), "hysteresis")))));
-        assertThat(store.history().stats(T0).byRule())
+        assertThat(store.history().stats(T0, T0.plusSeconds(86_400)).byRule())
                 .containsOnly(Map.entry("warning", 2L), Map.entry("critical", 1L));
-        assertThat(store.history().stats(at(1)).byRule()).isEmpty();
+        assertThat(store.history().stats(at(31), T0.plusSeconds(86_400)).byRule())
+                .isEmpty();
     }
 
     @Test
@@ -1176,7 +1182,10 @@ abstract class StoreContract {
         done(store.silences().save(one));
         done(store.silences().save(silence("two", 30, 0)));
         assertThat(store.silences().all()).containsExactly(silence("two", 30, 0), one);
-        Silence ended = one.endedAt(at(10));
+        Silence edited = one.editedTo(silence("next", 90, 5));
+        done(store.silences().save(edited));
+        assertThat(store.silences().find("one")).contains(edited);
+        Silence ended = edited.endedBy("bob", at(10));
         done(store.silences().save(ended));
         done(store.silences().save(one));
         assertThat(store.silences().all()).containsExactly(ended, silence("two", 30, 0));
@@ -1346,7 +1355,8 @@ abstract class StoreContract {
                     assertThat(one.state()).isEqualTo(NotificationState.SKIPPED);
                     assertThat(one.stateDetail()).endsWith("silenced by ann");
                 });
-        assertThat(store.history().stats(T0).suppressed()).containsExactly(Map.entry("log", 1L));
+        assertThat(store.history().stats(T0, T0.plusSeconds(86_400)).suppressed())
+                .containsExactly(Map.entry("log", 1L));
         Life later = life("main", "n1", 1, 2, AlertState.FIRING);
         done(store.commit(SampleTransactions.of(
                 "main",

@@ -195,8 +195,43 @@ class StoredReportsTest {
         write(life.with(life.alert().labelled(Map.of("team", "=HYPERLINK(\"x\",1)", "z", "a;@b"), List.of())));
 
         assertThat(reports.problemsCsv(period("90d"), ALL).await().toString())
-                .contains(",label_team,label_z\r\n", ",2026-03-01 11:00:30+01:00,")
-                .endsWith(",\"'=HYPERLINK(\"\"x\"\",1)\",\"a;'@b\"\r\n");
+                .contains(
+                        ",label_team,label_z,acknowledged_at,seconds_to_acknowledge\r\n", ",2026-03-01 11:00:30+01:00,")
+                .endsWith(",\"'=HYPERLINK(\"\"x\"\",1)\",\"a;'@b\",,\r\n");
+    }
+
+    @Test
+    void reviewOfAMonthHasTheTimesToAcknowledgeOfThatMonthAlone() {
+        // it begins in February, and fires in March
+        Instant midnight = Instant.parse("2026-02-28T23:00:00Z");
+        write(SampleTransactions.life("main", "=n1", 1, 2, AlertState.ACKNOWLEDGED, midnight.minusSeconds(10), "m"));
+        write(
+                ended("=n1", midnight.minusSeconds(10)),
+                SampleTransactions.withRules(ended("n2", T0), "two"),
+                ended("february", midnight.minusSeconds(31)),
+                ended("april", Instant.parse("2026-03-31T22:00:00Z")));
+        now = Instant.parse("2026-04-02T10:00:00Z");
+        Period march = period("last-month");
+
+        assertThat(reports.problemsCsv(march, ALL).await().toString().lines())
+                .satisfiesExactly(
+                        names -> assertThat(names)
+                                .isEqualTo(
+                                        "problem_id,alert_id,fired_at,resolved_at,seconds,severity,cluster,alert_type,"
+                                                + "node,subject,message,silenced,acted_by,verdict,acknowledged_at,seconds_to_acknowledge"),
+                        unacknowledged ->
+                                assertThat(unacknowledged).contains(",n2,").endsWith(",,"),
+                        acknowledged -> assertThat(acknowledged).endsWith(",ann,,2026-03-01 00:01:20+01:00,60"));
+        assertThat(reports.reportCsv(march, ReportCsv.Table.STATISTICS)
+                        .await()
+                        .toString()
+                        .lines())
+                .startsWith(
+                        "by,name,fired,resolved,mtta_seconds,mttr_seconds",
+                        "all,,2,2,60,120",
+                        "severity,warning,2,2,60,120")
+                .contains("rule,two,1,1,,120")
+                .endsWith("node,\"'=n1\",1,1,60,120", "node,n2,1,1,,120");
     }
 
     @Test

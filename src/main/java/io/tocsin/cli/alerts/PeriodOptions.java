@@ -18,7 +18,7 @@ final class PeriodOptions {
     @Option(
             names = "--since",
             paramLabel = "WHEN",
-            description = "Start of the period: 7d, 2026-12-25, \"2026-12-25 18:00\", weekend or last-week."
+            description = "Start of the period: 7d, 2026-12-25, \"2026-12-25 18:00\", weekend, last-week or last-month."
                     + " Dates are in the server's time_zone.")
     private String since;
 
@@ -26,7 +26,7 @@ final class PeriodOptions {
             names = "--until",
             paramLabel = "WHEN",
             description =
-                    "End of the period; a date includes that day. Default: now, or the end of the weekend or week.")
+                    "End of the period; a date includes that day. Default: now, or the end of the weekend, week or month.")
     private String until;
 
     boolean isSet() {

@@ -26,10 +26,11 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  ./tocsin report --since weekend",
-            "  ./tocsin report --since 30d --csv people > people.csv"
+            "  ./tocsin report --since last-month --csv statistics > statistics.csv"
         })
 public final class ReportCommand extends RemoteCommand {
-    private static final List<String> TABLES = List.of("noise", "people", "messages", "alerts");
+    private static final List<String> TABLES =
+            List.of("noise", "people", "messages", "alerts", "statistics", "notifications");
     private static final int MOST_ROWS = 10;
 
     @Mixin
@@ -40,7 +41,8 @@ public final class ReportCommand extends RemoteCommand {
             paramLabel = "TABLE",
             arity = "0..1",
             fallbackValue = "noise",
-            description = "Print one table as CSV: noise (the default), people, messages or alerts.")
+            description =
+                    "Print one table as CSV: noise (the default), people, messages, alerts, statistics or notifications.")
     private String csv;
 
     @Override

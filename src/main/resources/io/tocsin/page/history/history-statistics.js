@@ -5,22 +5,19 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { SEVERITIES } from '../alert-list/alert-filter.js';
 import { formatCount, formatSeconds } from '../format.js';
-import { REFRESH_MS, panel, total } from './history-parts.js';
+import { REFRESH_MS, csvLink, panel, periodPath, total } from './history-parts.js';
 import { iconLabel } from '../icons.js';
 import { cachedGet } from '../query-cache.js';
 import { linkTo } from '../router.js';
-import { serverNow } from '../server-clock.js';
 import { loadingText } from '../ui.js';
 
 const MAX_ROWS = 10;
-const HOUR_MS = 3_600_000;
 
-/** These statistics always end now, and count whole hours. */
+/** The totals and the panels. */
 export function statistics(report) {
-  const hours = Math.max(1, Math.round((serverNow() - Date.parse(report.since)) / HOUR_MS));
-  const response = cachedGet(`/api/v1/stats?since=${hours}h`, REFRESH_MS);
+  const response = cachedGet(periodPath('stats'), REFRESH_MS);
   if (!response.data) return html`<p class="muted panel pad">${loadingText(response)}</p>`;
-  return html`<p class="small">From the start of the period until now. Every alert counts, also consequences and silenced ones.</p>
+  return html`<p class="small">Every alert that fired in the period counts, also consequences and silenced ones. The CSV has all rules, severities and nodes.</p>
     ${totals(response.data)}${tables(response.data, report)}`;
 }
 
@@ -51,8 +48,9 @@ function tables(stats, report) {
     name: node || 'cluster-wide', fired, mtta: stats.mtta_by_node?.[node], mttr: stats.mttr_by_node?.[node],
   }));
   return html`<div class="columns even">
-    ${panel('rules', 'By rule', statsTable('rules', 'Rule', noisiest))}
-    ${panel('receivers', 'Notifications', html`<p class="small note">Messages are all that went out in the period, also calls that nobody took. The other columns count each change of an alert.</p>${receiverTable(stats.by_receiver, report.receivers)}`)}
+    ${panel('rules', 'By rule', statsTable('rules', 'Rule', noisiest), csvLink(periodPath('report', { csv: 'statistics' }), 'the statistics'))}
+    ${panel('receivers', 'Notifications', html`<p class="small note">Messages are all that went out in the period, also calls that nobody took. The other columns count each change of an alert.</p>${receiverTable(stats.by_receiver, report.receivers)}`,
+    csvLink(periodPath('report', { csv: 'notifications' }), 'the notifications'))}
     ${panel('severities', 'By severity', statsTable('severities', 'Severity', bySeverity))}
     ${stats.by_node ? panel('nodes', 'By node', statsTable('nodes', 'Node', byNode)) : nothing}
   </div>`;

@@ -13,7 +13,7 @@ import { cachedGet } from '../query-cache.js';
 import { route, updateQuery } from '../router.js';
 import { loadingText } from '../ui.js';
 
-const PERIODS = [['24h', '24 hours'], ['weekend', 'Weekend'], ['7d', '7 days'], ['last-week', 'Last week'], ['30d', '30 days'], ['90d', '90 days']];
+const PERIODS = [['24h', '24 hours'], ['weekend', 'Weekend'], ['7d', '7 days'], ['last-week', 'Last week'], ['30d', '30 days'], ['last-month', 'Last month'], ['90d', '90 days']];
 const PARTS = [['', 'What happened', problems], ['people', 'Who was woken', people], ['noise', 'What is noise', noise], ['statistics', 'Statistics', statistics]];
 
 /** The view. */
