@@ -453,7 +453,7 @@ configuration:
              example: PrometheusText0.0.4, field: fallbackProtocol,
              invalid: '"{value}" is not a format that Tocsin reads; allowed: {allowed}',
              about: the format of a response with a wrong Content-Type}
-          drop: {list: true, example: [go_*], about: names of metrics that are not wanted}
+          drop: {list: true, example: [go_*], about: "names of metrics that are not wanted, or selectors with matchers in braces"}
           body_size_limit: {type: number, default: 16777216, min: 1024, max: 268435456, field: body, about: bytes}
           sample_limit: {type: number, default: 200000, min: 1, max: 1000000, about: samples of a target}
           label_limit: {type: number, default: 64, min: 1, max: 64, about: labels of a sample}
