@@ -205,7 +205,7 @@ class ArchitectureTest {
             store      | javax.sql org.jdbi.. org.flywaydb.. com.zaxxer.. org.sqlite.. org.postgresql.. io.micrometer.. io.vertx.core..
             silence    |
             membership | io.vertx.core.. io.vertx.spi.cluster.. io.vertx.micrometer.. com.hazelcast.. io.micrometer..
-            connect    | io.vertx.core.. javax.security.auth.x500 io.netty.buffer io.netty.channel io.netty.channel.embedded io.netty.handler.codec io.netty.handler.codec.http io.netty.handler.codec.http.websocketx
+            connect    | io.vertx.core.. javax.security.auth.x500 jdk.net io.netty.bootstrap io.netty.buffer io.netty.util.concurrent io.netty.channel io.netty.channel.socket.. io.netty.channel.embedded io.netty.handler.codec io.netty.handler.codec.http io.netty.handler.codec.http.websocketx
             serve      | io.vertx.core.. io.vertx.ext.web..
             platform   | io.vertx.core.. io.micrometer.. com.fasterxml.jackson.. org.yaml.snakeyaml.. ch.qos.logback.. com.sun.jna com.sun.management javax.management
             """)

@@ -44,6 +44,7 @@ public final class HttpTarget {
 
     private final Connector connector;
     private final URI url;
+    private final String path;
     private final String host;
     private final int port;
     private final boolean tls;
@@ -98,6 +99,7 @@ public final class HttpTarget {
         this.host = ProxySettings.host(url);
         this.port = ProxySettings.port(url);
         this.proxy = connector.proxies().toReach(url).orElse(null);
+        this.path = path();
         this.limit = shared.limit;
         this.certified = shared.trust.certifiedName(host);
         this.lookedUp = UrlAuthority.of(url).host().replaceAll("^\\[|]$", "");
@@ -159,7 +161,7 @@ public final class HttpTarget {
                 .setMethod(method)
                 .setHost(host.contains(":") ? "[" + host + "]" : host)
                 .setPort(port)
-                .setURI(path())
+                .setURI(path)
                 .setFollowRedirects(false);
         headers.forEach(options::putHeader);
         if (proxy != null && !tls && proxy.login() != null) {
@@ -248,7 +250,8 @@ public final class HttpTarget {
 
     /** What the request line contains; a proxy needs the whole address. */
     private String path() {
-        String path = url.getRawPath() == null || url.getRawPath().isEmpty() ? "/" : url.getRawPath();
+        String escaped = URI.create(url.toASCIIString()).getRawPath();
+        String path = escaped == null || escaped.isEmpty() ? "/" : escaped;
         String whole = url.getRawQuery() == null ? path : path + "?" + url.getRawQuery();
         if (proxy == null || tls) {
             return whole;

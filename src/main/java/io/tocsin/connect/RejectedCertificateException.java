@@ -52,8 +52,10 @@ final class RejectedCertificateException extends CertificateException {
         }
         if (WRONG_NAME.matcher(String.valueOf(cause.getMessage())).lookingAt()) {
             String reason = "the certificate has the wrong name: it is for " + names(server) + ", not for " + host;
-            return new RejectedCertificateException(
-                    reason, "use one of its names in the address or in tls.server_name", null, cause);
+            String remedy = new ServerCertificate(sent).hosts().isEmpty()
+                    ? "it lists no hosts, so name this very certificate in tls.ca"
+                    : "use one of its names in the address or in tls.server_name";
+            return new RejectedCertificateException(reason, remedy, null, cause);
         }
         CertificatePath path = CertificatePath.find(sent, trusted).orElse(null);
         for (X509Certificate one : path == null ? List.of(server) : path.certificates()) {

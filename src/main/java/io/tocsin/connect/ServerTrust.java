@@ -16,8 +16,9 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * The authorities that a client trusts. Java alone decides whether a server is accepted; this adds the reason of a rejection.
- * The authorities are read once, when they are first needed. Thread-safe.
+ * The authorities that a client trusts. Java decides whether a server is accepted, and this adds the reason of a rejection. A
+ * certificate that names no host, as that of many devices, is accepted under any name if it is itself in the file. The authorities are
+ * read once, when they are first needed. Thread-safe.
  */
 final class ServerTrust implements TrustOptions {
     private final Path ca;
@@ -40,7 +41,7 @@ final class ServerTrust implements TrustOptions {
         } else {
             factory = new PemTrustOptions().addCertPath(ca.toString()).getTrustManagerFactory(vertx);
         }
-        manager = new Explaining((X509ExtendedTrustManager) factory.getTrustManagers()[0]);
+        manager = new Explaining((X509ExtendedTrustManager) factory.getTrustManagers()[0], ca != null);
     }
 
     /** The trusted certificates; only after {@link #read}. */
@@ -68,16 +69,24 @@ final class ServerTrust implements TrustOptions {
     /** Leaves every decision to Java's trust manager. */
     private static final class Explaining extends X509ExtendedTrustManager {
         private final X509ExtendedTrustManager java;
+        private final List<X509Certificate> named;
 
-        Explaining(X509ExtendedTrustManager java) {
+        Explaining(X509ExtendedTrustManager java, boolean fromFile) {
             this.java = java;
+            this.named = fromFile ? List.of(java.getAcceptedIssuers()) : List.of();
         }
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
                 throws CertificateException {
             try {
-                java.checkServerTrusted(chain, type, engine);
+                if (named.contains(chain[0])
+                        && new ServerCertificate(List.of(chain)).hosts().isEmpty()) {
+                    // without the engine, Java compares no names
+                    java.checkServerTrusted(chain, type);
+                } else {
+                    java.checkServerTrusted(chain, type, engine);
+                }
             } catch (CertificateException rejected) {
                 throw RejectedCertificateException.of(
                         rejected, List.of(chain), List.of(getAcceptedIssuers()), engine.getPeerHost());

@@ -52,8 +52,6 @@ public final class SharedHttpClient {
         if (targets == 0) {
             HttpClientOptions options = new HttpClientOptions()
                     .setKeepAlive(maxIdle != null)
-                    .setMaxInitialLineLength(HttpTarget.HEADER_BYTES)
-                    .setMaxHeaderSize(HttpTarget.HEADER_BYTES)
                     .setConnectTimeout((int) Math.min(Integer.MAX_VALUE, Math.max(1, limit.toMillis())))
                     .setVerifyHost(true);
             trust.configure(options);

@@ -19,10 +19,12 @@ final class StatusReader extends ChannelInboundHandlerAdapter {
     /** Netty has a higher one for a response whose status was not read. */
     private static final int LAST = 599;
 
-    /** Reads the responses of a new connection. */
+    /** Reads the responses of a new connection, as {@link LenientHttpCodec} decodes them. */
     static HttpClientConnection on(HttpClientConnection connection) {
         ChannelHandlerContext client =
                 ((UnpooledHttpClientConnection) connection).unwrap().channelHandlerContext();
+        // Vert.x removes the handler of this name when the connection becomes a WebSocket
+        client.pipeline().replace("codec", "codec", new LenientHttpCodec());
         client.pipeline().addBefore(client.name(), "status", new StatusReader());
         return connection;
     }

@@ -19,6 +19,11 @@ public final class TlsError {
         return causes(failure).stream().anyMatch(SSLException.class::isInstance);
     }
 
+    /** Whether the server has presented a certificate that was rejected. */
+    public static boolean isAboutCertificate(Throwable failure) {
+        return rejection(failure).isPresent();
+    }
+
     /** The path of a trusted certificate that was rejected because it has expired; empty after any other failure. */
     public static Optional<CertificatePath> expired(Throwable failure) {
         return rejection(failure).flatMap(RejectedCertificateException::expired);

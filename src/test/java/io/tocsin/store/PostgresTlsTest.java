@@ -5,7 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.Slow;
+import io.tocsin.collect.probe.ProbeSettings;
+import io.tocsin.collect.probe.StartTls;
+import io.tocsin.collect.probe.TcpProbeKind;
+import io.tocsin.connect.ClientTlsSettings;
+import io.tocsin.connect.Connector;
 import io.tocsin.store.PostgresSettings.Tls;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,6 +23,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -120,6 +127,27 @@ class PostgresTlsTest {
         assertThat(encrypted(by("127.0.0.1", Tls.PREFER, null))).isTrue();
         assertThat(encrypted(by("127.0.0.1", Tls.REQUIRE, null))).isTrue();
         assertThat(encrypted(by("localhost", Tls.VERIFY_FULL, certificate()))).isTrue();
+    }
+
+    @Test
+    void probeChecksTheCertificateAfterAskingForTls() throws Exception {
+        int port = database.port();
+        assertThat(probe("localhost", port, certificate())).isNull();
+        assertThat(probe("localhost", port, null)).contains("the certificate is self-signed");
+        assertThat(probe("127.0.0.1", port, certificate())).contains("it is for localhost, not for 127.0.0.1");
+        assertThat(probe("localhost", PostgresServer.database().port(), null))
+                .endsWith(": the server has TLS switched off");
+    }
+
+    private static String probe(String host, int port, Path ca) throws Exception {
+        var target = new ProbeSettings.Tcp(host, port, new ClientTlsSettings(ca, null, null, null), StartTls.POSTGRES);
+        Vertx vertx = Vertx.vertx();
+        try {
+            return TcpProbeKind.tryOnce(target, Duration.ofSeconds(60), new Connector(vertx))
+                    .await(60, TimeUnit.SECONDS);
+        } finally {
+            vertx.close().await();
+        }
     }
 
     @Test

@@ -62,7 +62,15 @@ import picocli.CommandLine.Parameters;
         })
 public final class AddCommand extends EditCommand {
     private static final List<String> FOR_SITES = List.of(
-            "--label", "--depends-on", "--timeout", "--port", "--status", "--contains", "--not-contains", "--ca");
+            "--label",
+            "--depends-on",
+            "--timeout",
+            "--port",
+            "--starttls",
+            "--status",
+            "--contains",
+            "--not-contains",
+            "--ca");
     private static final List<String> FOR_RECEIVERS =
             List.of("--person", "--name", "--alerts", "--time-zone", "--allow-http", "--phone-url", "--no-test");
 
@@ -98,6 +106,12 @@ public final class AddCommand extends EditCommand {
     private Integer port;
 
     @Option(
+            names = "--starttls",
+            paramLabel = "PROTOCOL",
+            description = "Also watch the certificate of that port: smtp, imap or postgres.")
+    private String starttls;
+
+    @Option(
             names = "--status",
             paramLabel = "CODE",
             description = "Status that the pages must return, such as 401. Default: 200 to 299.")
@@ -118,7 +132,7 @@ public final class AddCommand extends EditCommand {
     @Option(
             names = "--ca",
             paramLabel = "FILE",
-            description = "PEM file with the authority that signs the certificates of the pages.")
+            description = "PEM file with the authority that signs the certificates of the pages or the port.")
     private Path ca;
 
     @Option(
@@ -179,7 +193,7 @@ public final class AddCommand extends EditCommand {
         List<Address> addresses = addresses(words);
         addresses.forEach(AddCommand::refuseUrlOfService);
         ConfigEdit edit = open();
-        ProbeWishes wishes = new ProbeWishes(port, status, ca, new TextWishes(contains, notContains));
+        ProbeWishes wishes = new ProbeWishes(port, starttls, status, ca, new TextWishes(contains, notContains));
         List<Outcome> outcomes = new SiteAddition(edit, siteLabels(), limit, wishes.checked(addresses))
                 .add(
                         addresses,

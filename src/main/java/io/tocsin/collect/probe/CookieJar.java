@@ -30,10 +30,15 @@ final class CookieJar {
                 String[] attribute = parts[i].split("=", 2);
                 attributes.put(lower(attribute[0]), attribute.length == 1 ? "" : attribute[1].strip());
             }
-            if (pair.length == 2 && !pair[0].isBlank()) {
+            if (pair.length == 2 && !pair[0].isBlank() && parts[0].chars().noneMatch(CookieJar::isControl)) {
                 take(from, pair[0].strip(), pair[1].strip(), attributes);
             }
         }
+    }
+
+    /** No request may have such a character in a header. */
+    private static boolean isControl(int character) {
+        return character < ' ' && character != '\t' || character == 0x7f;
     }
 
     private void take(URI from, String name, String text, Map<String, String> attributes) {

@@ -210,6 +210,8 @@ final class HttpProbe implements Probe {
     private Map<String, String> headers(Hop hop) {
         Map<String, String> sent = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         sent.putAll(hop.onServer() ? headers : Map.of(USER_AGENT, headers.get(USER_AGENT)));
+        // some servers refuse a request without one
+        sent.putIfAbsent("Accept", "*/*");
         if (hop.request().body() != null) {
             sent.putIfAbsent(CONTENT_TYPE, hop.request().usualType());
         } else if (settings.request().body() != null) {

@@ -145,7 +145,7 @@ public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
     }
 
     @Override
-    Duration usualTimeout() {
+    Duration usualTimeout(ConfigSection entry) {
         return VISITOR_TIMEOUT;
     }
 

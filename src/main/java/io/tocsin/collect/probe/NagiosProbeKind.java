@@ -27,7 +27,7 @@ public final class NagiosProbeKind extends ProbeKind<ProbeSettings.Nagios> {
     }
 
     @Override
-    Duration usualTimeout() {
+    Duration usualTimeout(ConfigSection entry) {
         return PLUGIN_TIMEOUT;
     }
 }

@@ -78,7 +78,7 @@ public abstract class ProbeKind<T extends ProbeSettings.Target> {
     abstract Probe probe(T target, Duration timeout, Vertx vertx, Connector connector);
 
     /** The default of the key {@code timeout}, unless the interval is shorter. */
-    Duration usualTimeout() {
+    Duration usualTimeout(ConfigSection entry) {
         return USUAL_TIMEOUT;
     }
 

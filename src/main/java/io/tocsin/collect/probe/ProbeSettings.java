@@ -185,11 +185,12 @@ public record ProbeSettings(
      * A TCP connection to a port.
      *
      * @param tls how the server is verified in a TLS handshake; null for no handshake
+     * @param starttls what is spoken before the handshake; null for nothing
      */
-    public record Tcp(String host, int port, ClientTlsSettings tls) implements Target {
+    public record Tcp(String host, int port, ClientTlsSettings tls, StartTls starttls) implements Target {
         /** Without TLS. */
         public Tcp(String host, int port) {
-            this(host, port, null);
+            this(host, port, null, null);
         }
     }
 

@@ -32,7 +32,7 @@ public final class ProbesReader {
             ProbeSettings.Target read = kind.read(entry);
             if (chosen.contains(kind)) {
                 target = read;
-                usualTimeout = kind.usualTimeout();
+                usualTimeout = kind.usualTimeout(entry);
             }
         }
         return entry.with("target", target)

@@ -33,14 +33,14 @@ final class Redirects {
         }
     }
 
-    /** Servers send blanks and UTF-8 as they are, and browsers accept that. Each character of a header stands for one byte. */
+    /** Servers send blanks, UTF-8 and a lone % as they are, and browsers accept that. Each character of a header is one byte. */
     private static String escaped(String location) {
         StringBuilder text = new StringBuilder();
         for (byte one : location.getBytes(StandardCharsets.ISO_8859_1)) {
             boolean allowed = one > ' ' && "\"<>\\^`{|}".indexOf(one) < 0;
             text.append(allowed ? String.valueOf((char) one) : "%%%02X".formatted(one));
         }
-        return text.toString();
+        return text.toString().replaceAll("%(?!\\p{XDigit}{2})", "%25");
     }
 
     /** Whether two addresses have the same scheme, host and port, or differ only in the step from port 80 to https on 443. */

@@ -12,7 +12,11 @@ import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.cli.CliFixture.Result;
 import io.tocsin.fake.IssuedCertificate;
+import io.tocsin.fake.StartTlsServer;
+import io.tocsin.fake.TlsServer;
 import io.tocsin.it.LocalAppliance;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -427,6 +431,29 @@ class AddHostsTest {
         assertThat(site.run("add printer --port " + port).out()).contains("Nothing was changed");
         assertThat(site.run("add printer --port " + site.nodePort).code()).isOne();
         assertThat(site.run("add printer --port 0").err()).contains("allowed: 1 to 65535");
+    }
+
+    @Test
+    void certificateBehindStarttlsIsAddedAlsoToAProbeOfItsPort() throws Exception {
+        IssuedCertificate office = IssuedCertificate.root("Office CA", -1, 100);
+        Vertx vertx = Vertx.vertx();
+        try {
+            var certificates = new TlsServer(vertx, new HttpServerOptions(), office.server("mail", -1, 89));
+            String open = "add mail --port " + new StartTlsServer(vertx, "smtp", certificates).port();
+            String secure = open + " --starttls smtp --ca " + office.write(site.home.resolve("ca.pem"));
+            site.alias("mail", "127.0.0.1");
+
+            assertThat(run(open + " --starttls smtp").out()).contains("not added", "unknown CA", "with --ca FILE");
+            assertThat(run(secure + " --dry-run").out()).contains("and its certificate", "starttls: smtp");
+            assertThat(run(open).code()).isZero();
+            assertThat(run(secure).out()).contains("now checks the certificate too");
+            assertThat(site.config()).containsOnlyOnce("tcp: ").contains("starttls: smtp", "ca.pem");
+            assertThat(run(secure).out()).contains("Nothing was changed");
+            assertThat(run(open + " --starttls pop").err()).contains("allowed: smtp, imap or postgres");
+            assertThat(run("add mail --starttls smtp").err()).contains("--starttls needs --port");
+        } finally {
+            vertx.close().await();
+        }
     }
 
     @Test

@@ -297,6 +297,26 @@ class TlsProbeTest {
         assertPasses(probe(kind, "my_svc.test", server.port()), SHOP);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"https", "tcp"})
+    void certificateThatNamesNoHostIsAcceptedOnlyIfItIsItselfInTheFile(String kind) throws Exception {
+        IssuedCertificate device = IssuedCertificate.root("Vendor NAS Appliance", -1, 89);
+        TlsServer server = serve(device);
+        assertFails(probe(kind, server.port()), "self-signed (unknown CA); name it in tls.ca");
+
+        IssuedCertificate named = CA.server("blog.test", -1, 89);
+        trust(ROOT, device, named);
+        Probe probe = probe(kind, server.port());
+        assertPasses(probe, device);
+
+        server.present(IssuedCertificate.root("Vendor NAS Appliance", -1, 89));
+        assertFails(probe, "self-signed (unknown CA)");
+        server.present(device.intermediate("Vendor Camera", -1, 89));
+        assertFails(probe, "it lists no hosts, so name this very certificate in tls.ca");
+        server.present(named);
+        assertFails(probe, "it is for blog.test, not for shop.test");
+    }
+
     private void trust(IssuedCertificate root, IssuedCertificate... others) {
         trust = new ClientTlsSettings(root.write(folder.resolve("ca.pem"), others), null, null, null);
     }
@@ -330,7 +350,7 @@ class TlsProbeTest {
                 vertx, "test-lookup", proxies, name -> new InetAddress[] {InetAddress.getByName("127.0.0.1")});
         URI url = URI.create("https://" + host + ":" + port + "/");
         return kind.equals("tcp")
-                ? new TcpProbe(vertx, connector, new ProbeSettings.Tcp(host, port, trust), PATIENT)
+                ? new TcpProbe(vertx, connector, new ProbeSettings.Tcp(host, port, trust, null), PATIENT)
                 : new HttpProbe(
                         vertx, connector, new ProbeSettings.Http(url, 0, null, Map.of(), trust, follows), PATIENT);
     }

@@ -96,6 +96,7 @@ final class PageAddition {
     Future<Visit> visit(Address.Page page, Connector connector, Duration timeout) {
         Map<String, String> headers = new HashMap<>();
         headers.put("User-Agent", "tocsin/" + ProductVersion.running().version());
+        headers.put("Accept", "*/*");
         Optional.ofNullable(BasicLogin.of(page.url())).ifPresent(login -> headers.put(AUTHORIZATION, login.reveal()));
         ClientTlsSettings tls = new ClientTlsSettings(wishes.hasCaFor(page) ? wishes.ca() : null, null, null, null);
         HttpTarget target = new HttpTarget(connector, page.url(), timeout, tls);

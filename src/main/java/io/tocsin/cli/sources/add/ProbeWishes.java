@@ -1,9 +1,11 @@
 package io.tocsin.cli.sources.add;
 
 import io.tocsin.cli.output.Exit;
+import io.tocsin.collect.probe.StartTls;
 import io.tocsin.connect.ClientTls;
 import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.connect.Connector;
+import io.tocsin.model.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,14 +15,22 @@ import java.util.List;
  * The options of {@code add} for probes; each is null if it was not given.
  *
  * @param port the TCP port that is probed on each host
+ * @param starttls the protocol in which that port is asked for TLS
  * @param status the one that each page must return
- * @param ca the authority of the pages' certificates, PEM
+ * @param ca the authority of the certificates, PEM
  * @param texts what each page must and must not contain; never null
  */
-public record ProbeWishes(Integer port, Integer status, Path ca, TextWishes texts) {
+public record ProbeWishes(Integer port, String starttls, Integer status, Path ca, TextWishes texts) {
     /** Returns itself, or ends the command if an option is invalid or applies to none of the addresses. */
     public ProbeWishes checked(List<Address> addresses) {
         require(port == null || port >= 1 && port <= 65_535, "--port " + port + ": is no port; allowed: 1 to 65535");
+        require(
+                starttls == null || StartTls.named(starttls).isPresent(),
+                "--starttls " + Text.quoted(String.valueOf(starttls), 40)
+                        + ": is no known protocol; allowed: smtp, imap or postgres");
+        require(
+                starttls == null || port != null,
+                "--starttls needs --port, as in ./tocsin add mail --port 587 --starttls smtp");
         require(
                 status == null || status >= 100 && status <= 599,
                 "--status " + status + ": is no status; allowed: 100 to 599");
@@ -33,7 +43,9 @@ public record ProbeWishes(Integer port, Integer status, Path ca, TextWishes text
         require(
                 status == null || addresses.stream().anyMatch(Address.Page.class::isInstance),
                 "--status needs the URL of a page");
-        require(ca == null || addresses.stream().anyMatch(this::hasCaFor), "--ca needs a URL with https://");
+        require(
+                ca == null || addresses.stream().anyMatch(this::hasCaFor),
+                "--ca needs a URL with https://, or --starttls");
         checkText("--contains", texts.contains(), addresses);
         checkText("--not-contains", texts.notContains(), addresses);
         require(
@@ -73,8 +85,9 @@ public record ProbeWishes(Integer port, Integer status, Path ca, TextWishes text
 
     boolean hasCaFor(Address address) {
         return ca != null
-                && address instanceof Address.Page page
-                && "https".equalsIgnoreCase(page.url().getScheme());
+                && (address instanceof Address.Page page
+                        ? "https".equalsIgnoreCase(page.url().getScheme())
+                        : starttls != null && probesPortOf(address));
     }
 
     private static void require(boolean condition, String mistake) {

@@ -72,7 +72,7 @@ public final class SiteAddition {
                 List<Supplier<Outcome>> begun = new ArrayList<>();
                 for (Address address : addresses.subList(from, Math.min(addresses.size(), from + atOnce))) {
                     if (wishes.probesPortOf(address)) {
-                        PortAddition ports = new PortAddition(edit, labels, wishes.port());
+                        PortAddition ports = new PortAddition(edit, labels, wishes);
                         var visit = network.begin(() -> ports.visit(address, connector, timeout));
                         begun.add(() -> ports.add(address, visit.join()));
                     } else if (address instanceof Address.Host host) {
