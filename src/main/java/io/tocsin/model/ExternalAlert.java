@@ -28,6 +28,9 @@ public record ExternalAlert(
     /** Its name on the wire. */
     public static final String TYPE = "system_alert";
 
+    /** In the context of an end that says nothing about a repair: why the alert has ended, such as {@code its rule was paused}. */
+    public static final String UNCONFIRMED = "ended_unconfirmed";
+
     public ExternalAlert {
         context = context == null ? Map.of() : Values.copy(context);
         String failed = failedNode(head, context, repeatedBy);

@@ -58,7 +58,10 @@ final class LabelledPlace {
             "prometheus_replica",
             "replica",
             "alertgroup",
-            "grafana_folder");
+            "grafana_folder",
+            "rulename",
+            "datasource_uid",
+            "ref_id");
 
     /** Labels that say where a node stands. They are no news about a node, unless the alert is about such a place. */
     private static final Set<String> LOCATIONS = Set.of("switch", "rack", "zone", "datacenter");

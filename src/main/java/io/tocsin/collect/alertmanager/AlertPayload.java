@@ -133,7 +133,7 @@ final class AlertPayload {
                 accepted.addAll(
                         heartbeats.contains(judged.alertType())
                                 ? heartbeat(judged, webhook != null, now)
-                                : List.of(judged));
+                                : List.of(GrafanaAlerts.withReasonOfEnd(judged)));
             } catch (InvalidMessage wrong) {
                 rejected.add(new Rejected(i, wrong.getMessage()));
             }
@@ -182,7 +182,7 @@ final class AlertPayload {
                 .put(
                         "severity",
                         severities.severity(labels.get("severity"), unstated).wire())
-                .put("message", text(annotations))
+                .put("message", GrafanaAlerts.message(name, labels, annotations, text(annotations)))
                 .put("labels", new JsonObject(new LinkedHashMap<>(labels)))
                 .put("context", context(alert, annotations))
                 .put("repeated_by", webhook == null ? system(alert.getValue("generatorURL")) : webhook);

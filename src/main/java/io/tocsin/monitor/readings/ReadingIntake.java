@@ -9,6 +9,7 @@ import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
 import io.tocsin.model.PerformanceAnalysis;
 import io.tocsin.model.Reading;
+import io.tocsin.model.Rules;
 import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.TargetLabels;
@@ -156,7 +157,8 @@ public final class ReadingIntake {
             session.view().sources().labels().checkIn(alert);
         }
         Reading next = present instanceof ExternalAlert alert ? senders.present(alert, time.get()) : present;
-        PutResult result = present == null ? PutResult.OLDER : next == null ? PutResult.TAKEN : takePresent(next);
+        PutResult result =
+                present == null ? PutResult.OLDER : next == null ? PutResult.TAKEN : takePresent(next, present);
         if (present != null && result == PutResult.OLDER) {
             late.dropped(present);
         } else if (present != null) {
@@ -166,11 +168,26 @@ public final class ReadingIntake {
         return result;
     }
 
-    /** Takes a message of the present; a report on the cluster or on a failed node is compared with the one before. */
-    private PutResult takePresent(Reading message) {
+    /**
+     * Takes a message of the present; a report on the cluster or on a failed node is compared with the one before.
+     *
+     * @param sent the message as its sender has worded it
+     */
+    private PutResult takePresent(Reading message, Reading sent) {
         if (message instanceof ExternalAlert alert) {
-            return input.take(nodeFailures.present(
+            String unconfirmed = alert.ended() && sent instanceof ExternalAlert end
+                    ? Rules.text(end.context(), ExternalAlert.UNCONFIRMED)
+                    : "";
+            if (!unconfirmed.isEmpty()) {
+                // alerts that the batch ends in another way must not get this reason
+                input.settleReadings();
+            }
+            PutResult result = input.take(nodeFailures.present(
                     alert.continuing(session.view().lookup().reading(alert.key())), time.get()));
+            if (!unconfirmed.isEmpty()) {
+                input.endForgotten(unconfirmed);
+            }
+            return result;
         }
         Reading next = message instanceof ClusterHealth report ? healthReports.present(report, time.get()) : message;
         return next == null ? PutResult.SUPERSEDED : input.take(next);
@@ -255,7 +272,7 @@ public final class ReadingIntake {
             put(reading);
         }
         releaseHeld();
-        late.due(due).forEach(reading -> counters.count(takePresent(reading)));
+        late.due(due).forEach(reading -> counters.count(takePresent(reading, reading)));
         ClusterHealth report = healthReports.due(time.get());
         if (report != null) {
             input.take(report);
