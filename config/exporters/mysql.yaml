@@ -35,10 +35,10 @@ metric:
       (mysql_slave_status_slave_io_running? + mysql_slave_status_replica_io_running?
       > mysql_slave_status_slave_sql_running? + mysql_slave_status_replica_sql_running?) * (mysql_slave_status_last_sql_errno == 0)
 
-  # beyond the delay that the replica is meant to have
+  # It is the lag beyond the delay that the replica is meant to have. While replication is stopped, it is unknown, and there is no reading.
   mysql_replica_lag_seconds:
     labels: {master_host: master_host, channel: channel_name, connection: connection_name}
-    value: mysql_slave_status_seconds_behind_master? + mysql_slave_status_seconds_behind_source? - mysql_slave_status_sql_delay?
+    value: (mysql_slave_status_seconds_behind_master or mysql_slave_status_seconds_behind_source) - mysql_slave_status_sql_delay?
 
   # A MariaDB without Galera is never "ready" either. Percona XtraDB Cluster has no global wsrep_on, so the fallback is for
   # a server that has neither that variable nor MariaDB's engine Aria.
@@ -53,7 +53,15 @@ metric:
     value: >-
       max(mysql_info_schema_processlist_threads{state=~"waiting_for_.*(lock|flush)"}?,
       mysql_global_status_threads_running - 0.05 * mysql_global_status_commands_total{command=~"select|insert|update|delete|replace"}?
-      - mysql_global_status_slaves_connected? - mysql_global_variables_slave_parallel_threads?)
+      - max(mysql_global_status_slaves_connected?, mysql_info_schema_processlist_threads{command=~"binlog_dump.*"}?)
+      - mysql_global_variables_slave_parallel_threads?)
+
+  # Each reader of the binary log is a running thread, and unlike MariaDB, MySQL does not count them. But each has that log open, which
+  # a waiting query has not. The tables of InnoDB are no open files here. Those of MyISAM are, so once it has been used, no file counts.
+  mysql_threads_beyond_files:
+    value: >-
+      mysql_global_status_threads_running - mysql_global_status_open_files * (mysql_global_status_open_files > 5)
+      * (mysql_global_status_key_blocks_used + count(mysql_global_status_slaves_connected)? == 0)
 
   # Each scrape runs SHOW STATUS, so a page that is only repeated does not look like a server that has just started again.
   mysql_uptime_seconds:

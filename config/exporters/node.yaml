@@ -64,7 +64,7 @@ resource_usage:
       - fstype=~"cd9660|devfs|fdescfs|kernfs|linprocfs|linsysfs|mqueuefs|procfs|ptyfs"
       - fstype="nullfs", mountpoint!="/"
       - fstype="zfs", device=~".*@.*"
-      # on other hosts
+      # on other hosts (see shares.yaml)
       - fstype=~"afs|ceph|cifs|gfs2?|glusterfs|lustre|nfs4?|smb3|smbfs|fuse[.](ceph.*|glusterfs|rclone|s3fs|sshfs)"
       # folders that the host of a virtual machine shares with it
       - fstype=~"9p|drvfs|prl_fs|vboxsf|virtiofs|fuse[.]vmhgfs-fuse", mountpoint!="/"

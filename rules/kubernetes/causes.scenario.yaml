@@ -20,3 +20,17 @@ cases:
     kubernetes_pod_unready{node=n1, namespace=shop, pod=api-7d9f8b6c5-x2x4z}: 1x10 0x5
   timeline:
   - {at: 16m, expect: {alerts: [], notifications: []}}
+- name: a full volume on three nodes is one message, and a claim of the same name elsewhere has its own
+  series:
+    kubernetes_volume_percent{node=n1, namespace=shop, persistentvolumeclaim=media}: 99x10
+    kubernetes_volume_percent{node=n2, namespace=shop, persistentvolumeclaim=media}: 99x10
+    kubernetes_volume_percent{node=n3, namespace=shop, persistentvolumeclaim=media}: 99x10
+    kubernetes_volume_percent{node=a1, namespace=shop, persistentvolumeclaim=media}: 86x12
+  timeline:
+  - at: 11m
+    expect:
+      alerts:
+      - {alert_type: kubernetes_volume_full, node: a1, severity: warning, not_told: null}
+      - {alert_type: kubernetes_volume_full, node: n1, severity: critical, not_told: null}
+      - {alert_type: kubernetes_volume_full, node: n2, suppression: {kind: consequence}}
+      - {alert_type: kubernetes_volume_full, node: n3, suppression: {kind: consequence}}

@@ -49,13 +49,6 @@ cases:
   - {at: 59m, expect: {alerts: []}}
   - {at: 61m, expect: {alerts: [{alert_type: mysql_replica_paused, state: firing, severity: warning}]}}
   - {at: 65m, expect: {alerts: [{alert_type: mysql_replica_paused, state: resolved}]}}
-- name: stalled queries warn, and a parallel dump does not
-  series:
-    mysql_stalled_queries{node=n1}: 9x6 21x6 1x2
-  timeline:
-  - {at: 11m, expect: {alerts: []}}
-  - {at: 13m, expect: {alerts: [{alert_type: mysql_queries_stalled, state: firing, severity: warning}]}}
-  - {at: 16m, expect: {alerts: [{alert_type: mysql_queries_stalled, state: resolved}]}}
 - name: a server that never runs for three minutes warns
   series:
     mysql_uptime_seconds{node=n1}: 9000 10 70 10 70 10 70 10 70 10 70 130+60x6

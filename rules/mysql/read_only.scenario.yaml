@@ -94,3 +94,22 @@ cases:
   timeline:
   - {at: 8m, expect: {alerts: [{alert_type: mysql_read_only, node: n1, state: firing, severity: critical}]}}
   - {at: 15m, expect: {alerts: [{alert_type: mysql_read_only, node: n1, state: resolved}]}}
+- name: a replica that loses its replication warns until it has one again, also after its window
+  series:
+    mysql_global_variables_read_only{node=n1}: 1x420
+    mysql_replica_threads{node=n1, master_host=db0}: 2x4 stale
+    mysql_replica_threads{node=n1, master_host=db2}: _x410 2x10
+  timeline:
+  - {at: 9m, restart: true, expect: {alerts: []}}
+  - {at: 16m, expect: {alerts: [{alert_type: mysql_replica_gone, node: n1, state: firing, severity: warning}]}}
+  - {at: 409m, expect: {alerts: []}}
+  - {at: 414m, expect: {alerts: [{alert_type: mysql_replica_gone, node: n1, state: resolved}]}}
+- name: a replica that is promoted or gets another source is quiet
+  series:
+    mysql_global_variables_read_only{node=n1}: 1x7 0x20
+    mysql_replica_threads{node=n1, master_host=db0}: 2x4 stale
+    mysql_global_variables_read_only{node=n2}: 1x28
+    mysql_replica_threads{node=n2, master_host=db0}: 2x4 stale
+    mysql_replica_threads{node=n2, master_host=n1}: _x7 2x20
+  timeline:
+  - {at: 25m, expect: {alerts: []}}

@@ -24,3 +24,12 @@ cases:
   - {at: 7m, expect: {alerts: [{alert_type: smart_failing, state: firing, severity: critical}]}}
   - {at: 25h, expect: {alerts: []}}
   - {at: 25h13m, expect: {alerts: [{alert_type: smart_failing, state: resolved}]}}
+- name: a failing disk that stops responding looks like one without SMART, and has not recovered
+  scraped:
+    smartctl_device_smart_status{node=n1, device=sda}: 1x2 0x27 1x5
+    smartctl_device_smartctl_exit_status{node=n1, device=sda}: 0x2 8x6 4x20 0x5
+    smartctl_device_temperature{node=n1, device=sda, temperature_type=current}: 35x9 0x20 35x5
+  timeline:
+  - {at: 9m, expect: {alerts: [{alert_type: smart_failing, state: firing, severity: critical}]}}
+  - {at: 30m, expect: {alerts: []}}
+  - {at: 35m, expect: {alerts: [{alert_type: smart_failing, state: resolved}]}}

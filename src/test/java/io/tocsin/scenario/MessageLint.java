@@ -25,6 +25,8 @@ final class MessageLint {
             "max_children",
             "request_slowlog_timeout",
             "pg_wal",
+            "slave_status",
+            "replication_slot",
             "most_records",
             "my_store",
             "khepri_store",

@@ -208,6 +208,16 @@
   for: 5m
   labels: {severity: warning}
 
+- alert: linux_share_full
+  expr: max by (device) (1 - node_filesystem_avail_bytes{fstype=~"nfs4?|cifs|smb3"} / node_filesystem_size_bytes) > 0.85
+  for: 2m
+  labels: {severity: warning}
+
+- alert: linux_share_full
+  expr: max by (device) (1 - node_filesystem_avail_bytes{fstype=~"nfs4?|cifs|smb3"} / node_filesystem_size_bytes) >= 0.95
+  for: 2m
+  labels: {severity: critical}
+
 - alert: linux_zfs_pool
   expr: node_zfs_zpool_state{state!="online"} == 1
   for: 1m

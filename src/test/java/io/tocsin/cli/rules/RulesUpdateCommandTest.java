@@ -41,7 +41,8 @@ class RulesUpdateCommandTest {
         Files.createDirectories(project.resolve("config/exporters"));
         Files.createDirectories(project.resolve("docs/runbooks"));
         Files.writeString(project.resolve("config/tocsin.yaml"), "");
-        installNewRunbooks();
+        installNewFiles("docs/runbooks");
+        installNewFiles("config/exporters");
     }
 
     private static Set<String> filesUpToVersion020() {
@@ -51,10 +52,10 @@ class RulesUpdateCommandTest {
                 .collect(Collectors.toSet());
     }
 
-    /** An update adds a runbook that came after 0.2.0, which would count among the files of each case. */
-    private void installNewRunbooks() throws IOException {
+    /** An update adds a runbook or mapping that came after 0.2.0, which would count among the files of each case. */
+    private void installNewFiles(String folder) throws IOException {
         Set<String> released = filesUpToVersion020();
-        try (Stream<Path> files = Files.walk(Path.of("docs/runbooks"))) {
+        try (Stream<Path> files = Files.walk(Path.of(folder))) {
             for (Path file : files.filter(one -> Files.isRegularFile(one) && !released.contains(one.toString()))
                     .toList()) {
                 Files.createDirectories(project.resolve(file).getParent());
