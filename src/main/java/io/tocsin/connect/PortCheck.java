@@ -23,7 +23,10 @@ import jdk.net.ExtendedSocketOptions;
  * packet of the TCP handshake, and the connection is reset before the server has accepted it.
  *
  * <p>That fails on other systems, and behind a network in user space, as that of a rootless container. So it is first tried between two
- * whole connections, and used only if the server has numbered those two consecutively. Confined to one context.
+ * whole connections, and used only if the server has numbered those two consecutively.
+ *
+ * <p>The system also responds for a server that is frozen. So a few checks of MySQL stay whole, and the checks fail while one of those
+ * keeps waiting for its greeting. Confined to one context.
  */
 public final class PortCheck {
     private static final int MYSQL_PORT = 3306;
@@ -45,6 +48,23 @@ public final class PortCheck {
     /** Another client can spoil a trial, and one that fails may cost a broken handshake. */
     private static final int TRIALS = 3;
 
+    /** At the default interval, a server gets a whole connection every five minutes, and has a minute to greet. */
+    private static final int HALF_OPEN_IN_A_ROW = 30;
+
+    private static final int CHECKS_TO_GREET = 6;
+
+    /** One connection waits for a frozen server, which would count each that has given up as a broken handshake. */
+    private static final Duration FROZEN_WAIT = Duration.ofMinutes(10);
+
+    /** The port is open, but its MySQL has stopped greeting. */
+    public static final class Frozen extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private Frozen() {
+            super("the port is open, but MySQL does not respond", null, false, false);
+        }
+    }
+
     private record Opened(MysqlGreeting listener, Future<OptionalInt> heard, long atNanos) {}
 
     private final Connector connector;
@@ -57,6 +77,11 @@ public final class PortCheck {
     private int checksUntilListening;
     private Opened last;
 
+    /** Since the server has last greeted. */
+    private int halfOpenChecks;
+
+    private Opened awaitingGreeting;
+
     /** @param timeout the time to look the host up and to connect */
     public PortCheck(Connector connector, String host, int port, Duration timeout) {
         this.connector = connector;
@@ -66,8 +91,34 @@ public final class PortCheck {
         this.mysql = port == MYSQL_PORT;
     }
 
-    /** Checks once; fails as {@link Connector#connect} does. */
+    /** Checks once; fails as {@link Connector#connect} does, or with {@link Frozen}. */
     public Future<Void> run() {
+        if (!halfOpen || ++halfOpenChecks <= HALF_OPEN_IN_A_ROW) {
+            return connect();
+        }
+        return (awaitingGreeting == null ? awaitGreeting() : connect())
+                .compose(open -> halfOpenChecks > HALF_OPEN_IN_A_ROW + CHECKS_TO_GREET
+                        ? Future.failedFuture(new Frozen())
+                        : Future.succeededFuture());
+    }
+
+    private Future<Void> awaitGreeting() {
+        return open(false, FROZEN_WAIT)
+                .onFailure(away -> halfOpenChecks = 0)
+                .onSuccess(opened -> {
+                    awaitingGreeting = opened;
+                    opened.heard().onComplete((number, hungUp) -> {
+                        awaitingGreeting = null;
+                        boolean waitedInVain = System.nanoTime() - opened.atNanos() > FROZEN_WAIT.toNanos() / 2;
+                        if (hungUp != null || number.isPresent() || !waitedInVain) {
+                            halfOpenChecks = 0;
+                        }
+                    });
+                })
+                .mapEmpty();
+    }
+
+    private Future<Void> connect() {
         if (last != null && !mysql && System.nanoTime() - last.atNanos() > SHORTEST_WAIT.toNanos()) {
             last.listener().stop();
         }
@@ -88,11 +139,20 @@ public final class PortCheck {
     /** A server that is away may come back as another. */
     private void listenNextTime(Throwable away) {
         checksUntilListening = 0;
+        stopAwaitingGreeting();
     }
 
-    /** Opens no further connection by itself. Those that are open end as usual. */
+    /** A machine that has restarted never closes that connection. */
+    private void stopAwaitingGreeting() {
+        if (awaitingGreeting != null) {
+            awaitingGreeting.listener().stop();
+        }
+    }
+
+    /** Opens no further connection by itself. Those that are open end within half a minute. */
     public void close() {
         trialsLeft = 0;
+        stopAwaitingGreeting();
     }
 
     private void learn(OptionalInt number, boolean listened) {

@@ -1,6 +1,8 @@
 package io.tocsin.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +78,36 @@ class PortCheckTest {
     void mysqlIsSoonCheckedWithoutSeeingAConnection() throws Exception {
         assumeTrue(systemHoldsTheHandshakeBack());
         server = socket -> mysql(socket, accepted.get());
+        halfOpenCheck();
+    }
+
+    /** Its system goes on accepting connections. */
+    @Test
+    void frozenMysqlFailsUntilItGreetsAgain() throws Exception {
+        assumeTrue(systemHoldsTheHandshakeBack());
+        server = socket -> mysql(socket, accepted.get());
+        PortCheck check = halfOpenCheck();
+        List<NetSocket> waiting = new CopyOnWriteArrayList<>();
+        server = waiting::add;
+
+        assertThatThrownBy(() -> {
+                    for (int i = 0; i < 40; i++) {
+                        run(check);
+                    }
+                })
+                .hasMessageContaining("MySQL does not respond");
+
+        server = socket -> mysql(socket, accepted.get());
+        await().untilAsserted(() -> {
+            waiting.forEach(server);
+            waiting.clear();
+            assertThatCode(() -> run(check)).doesNotThrowAnyException();
+        });
+    }
+
+    /** A check of which the server has seen none of the last 20 connections. */
+    private PortCheck halfOpenCheck() {
+        AtomicReference<PortCheck> found = new AtomicReference<>();
         // a stall of the test's machine spoils an attempt
         await().untilAsserted(() -> {
             int before = logins.get();
@@ -86,7 +119,9 @@ class PortCheckTest {
                 run(check);
             }
             assertThat(accepted).hasValue(seen);
+            found.set(check);
         });
+        return found.get();
     }
 
     @Test

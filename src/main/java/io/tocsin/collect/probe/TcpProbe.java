@@ -147,6 +147,9 @@ final class TcpProbe implements Probe {
     }
 
     private ProbeResult lost(Throwable cause) {
+        if (cause instanceof PortCheck.Frozen) {
+            return ProbeResult.timeout(details, where() + cause.getMessage()).with(Connection.ACCEPTED);
+        }
         if (ConnectError.isLate(cause)) {
             // with TLS, the time limit may have been over during the handshake
             return ProbeResult.timeout(details, where() + ConnectError.late(cause, timeout))
