@@ -73,7 +73,20 @@ public final class ExportersReader {
             "windows",
             "windows-old");
 
-    private static final Pattern MATCHER = Pattern.compile("[^\",]*+(?:\"(?:[^\"\\\\]|\\\\.)*+\")?[^\",]*+");
+    private static final List<String> LISTS_OF_NAMES = List.of(
+            "counters",
+            "gauges",
+            "one_per_node",
+            "background",
+            "foreground",
+            "own_node",
+            "own_cluster",
+            "success_signs",
+            "error_signs");
+
+    /** One of the matchers between the braces of a selector. */
+    static final Pattern MATCHER = Pattern.compile("[^\",]*+(?:\"(?:[^\"\\\\]|\\\\.)*+\")?[^\",]*+");
+
     private static final Pattern BUCKET = Pattern.compile(
             "([a-zA-Z_:][\\w:.]*)_bucket\\{\\s*le\\s*=\\s*(\"?)(-?\\d{1,30}(?:\\.\\d+)?(?:[eE][+-]?\\d\\d?)?)\\2\\s*}");
 
@@ -188,6 +201,7 @@ public final class ExportersReader {
                                                         .stream()),
                                 WorkReader.read(file).stream())
                         .toList();
+                checkSelectors(file);
                 List<Bucket> buckets = file.list("buckets").stream()
                         .map(text -> file.parsed("buckets", text, ExportersReader::bucket))
                         .filter(Objects::nonNull)
@@ -199,7 +213,21 @@ public final class ExportersReader {
             }
         }
         own.problems().forEach(problem -> report.problem(problem.place(), problem.key(), problem.what()));
+        own.warnings().forEach(warning -> report.warning(warning.place(), warning.key(), warning.what()));
         return all;
+    }
+
+    private static void checkSelectors(ConfigSection file) {
+        DropList.check(file);
+        for (String key : LISTS_OF_NAMES) {
+            file.list(key).stream()
+                    .filter(DropList::isSelector)
+                    .forEach(
+                            entry -> file.warning(
+                                    key,
+                                    Text.quoted(entry, 80)
+                                            + " is ignored, as this key holds for all series of a metric; write only the name"));
+        }
     }
 
     private static Bucket bucket(String text) {

@@ -79,7 +79,7 @@ final class MetricNames {
     private final Predicate<String> counters;
     private final Predicate<String> gauges;
     private final Predicate<String> gaugeParts;
-    private final Predicate<String> dropped;
+    private final DropList dropped;
     private final Predicate<String> onePerNode;
     private final Predicate<String> background;
     private final Predicate<String> foreground;
@@ -97,7 +97,7 @@ final class MetricNames {
         this.gaugeParts = anyOf(settings.gauges().stream()
                 .filter(pattern -> pattern.endsWith("_count") || pattern.endsWith("_sum"))
                 .toList());
-        this.dropped = anyOf(settings.drop());
+        this.dropped = new DropList(settings.drop());
         this.onePerNode = anyOf(settings.onePerNode());
         this.background = anyOf(settings.background());
         this.foreground = anyOf(settings.foreground());
@@ -112,7 +112,7 @@ final class MetricNames {
         if (known == null) {
             known = new Rule(
                     CounterRate.isCounter(name) || counters.test(name),
-                    dropped.test(name),
+                    dropped.hasAllOf(name),
                     onePerNode.test(name),
                     background.test(name) ? Waiting.NOBODY : foreground.test(name) ? Waiting.USERS : Waiting.UNKNOWN,
                     name,
@@ -125,6 +125,11 @@ final class MetricNames {
             rules.put(name, known);
         }
         return known;
+    }
+
+    /** Whether a series becomes no reading of its own. */
+    boolean isDropped(Rule rule, Map<String, String> labels) {
+        return rule.dropped() || dropped.selects(rule.name(), labels);
     }
 
     /**
@@ -178,7 +183,7 @@ final class MetricNames {
         return List.copyOf(uses);
     }
 
-    private static Predicate<Map<String, String>> allOf(List<LabelMatcher> matchers) {
+    static Predicate<Map<String, String>> allOf(List<LabelMatcher> matchers) {
         return matchers.stream().map(MetricNames::matches).reduce(labels -> true, Predicate::and);
     }
 

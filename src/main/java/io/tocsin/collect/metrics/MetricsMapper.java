@@ -194,8 +194,9 @@ public final class MetricsMapper {
         if (part >= 0) {
             distribution(known, name, part, type, clean, members);
         }
-        boolean own = (gaugePart || part < 0 && !whole && type != MetricType.HISTOGRAM) && !rule.dropped();
-        if (!own && members.isEmpty() && !(whole && !rule.dropped())) {
+        boolean dropped = known.names().isDropped(rule, clean);
+        boolean own = (gaugePart || part < 0 && !whole && type != MetricType.HISTOGRAM) && !dropped;
+        if (!own && members.isEmpty() && !(whole && !dropped)) {
             return MetricSeries.IGNORED;
         }
         Origin origin = own || whole ? origin(clean, rule.onePerNode()) : null;
@@ -286,7 +287,9 @@ public final class MetricsMapper {
         double bound = part == Distribution.BUCKET
                 ? number(labels.get("le"))
                 : part == Distribution.QUANTILE ? number(labels.get("quantile")) : 0;
-        if (rule.dropped() || known.names().of(name).dropped() || Double.isNaN(bound)) {
+        if (known.names().isDropped(rule, labels)
+                || known.names().isDropped(known.names().of(name), labels)
+                || Double.isNaN(bound)) {
             return;
         }
         Map<String, String> others = new HashMap<>(labels);

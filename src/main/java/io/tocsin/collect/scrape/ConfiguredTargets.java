@@ -22,7 +22,7 @@ final class ConfiguredTargets {
     }
 
     static List<ScrapeTarget> targets(ScrapeSettings job, MappingSettings mapping, String cluster, String host) {
-        List<TargetGroup> groups = new ArrayList<>(TargetGroup.of(job.targets()));
+        List<TargetGroup> groups = new ArrayList<>(job.configured(job.targets(), false));
         job.files()
                 .forEach(name ->
                         new TargetFiles(name).read(Map.of()).lists().values().forEach(groups::addAll));

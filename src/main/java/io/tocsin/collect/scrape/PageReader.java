@@ -3,6 +3,7 @@ package io.tocsin.collect.scrape;
 import io.tocsin.bus.InvalidMessage;
 import io.tocsin.bus.SeriesChecks;
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.metrics.DropList;
 import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.collect.metrics.MetricSeries;
 import io.tocsin.collect.metrics.MetricType;
@@ -19,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Makes readings of the pages of one target, under the mappings that were in force when it was created. Used by one thread at a time. */
 final class PageReader {
@@ -28,7 +27,7 @@ final class PageReader {
     private final MetricsMapper mapper;
     private final ScrapeSettings job;
     private final ScrapeTarget target;
-    private final Pattern dropped;
+    private final DropList dropped;
     private final Set<ReportedNode> otherNodes;
     private final ExpositionParser<MetricSeries> parser;
     private final PageSeries pages;
@@ -63,11 +62,7 @@ final class PageReader {
                 job.honorTimestamps() ? MetricSeries::isOld : null);
         this.programs = new TargetPrograms(mapper.programs());
         this.pages = new PageSeries(mapper, job, target, now);
-        this.dropped = job.drop().isEmpty()
-                ? null
-                : Pattern.compile(job.drop().stream()
-                        .map(name -> Pattern.quote(name).replace("*", "\\E.*\\Q"))
-                        .collect(Collectors.joining("|")));
+        this.dropped = new DropList(job.drop());
     }
 
     Scraped read(ScrapeRequest.Body text, boolean openMetrics, Instant now) {
@@ -109,7 +104,7 @@ final class PageReader {
         describesHost |= ExporterSettings.OF_HOST.contains(name);
         programs.found(name);
         Map<String, String> labels = labelsOf(name, own);
-        if (dropped != null && dropped.matcher(name).matches()) {
+        if (dropped.hasAllOf(name) || dropped.selects(name, labels)) {
             return pages.found(mapper.dropped(name, type, labels));
         }
         check("name of the metric", name.length(), job.limits().labelName(), "label_name_length_limit");

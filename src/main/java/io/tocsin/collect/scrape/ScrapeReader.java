@@ -1,6 +1,7 @@
 package io.tocsin.collect.scrape;
 
 import io.tocsin.collect.TimeoutReader;
+import io.tocsin.collect.metrics.DropList;
 import io.tocsin.connect.ClientTlsReader;
 import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.model.Secret;
@@ -48,6 +49,16 @@ public final class ScrapeReader {
                 .with("timeout", TimeoutReader.read(entry, TIMEOUT))
                 .with("limits", limits(entry))
                 .build(ScrapeSettings.class);
+        DropList.check(entry);
+        if (job.labels().containsKey("instance") && (job.targets().size() > 1 || !discovery.isEmpty())) {
+            entry.warning(
+                    "labels",
+                    "instance is ignored, as it can name only one target and this job may have several;"
+                            + " give each target a job of its own, or its own label instance in files");
+        }
+        if (!job.labels().getOrDefault("job", job.job()).equals(job.job())) {
+            entry.warning("labels", "job is ignored, as that label is the name of the job; rename the job instead");
+        }
         // the files may be written after the start
         job.problemsOfFiles().forEach(problem -> entry.warning("files", Text.clean(problem)));
         return job;

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * @param headers headers of the requests, each value a secret; names ignore case
  * @param labels labels of all samples, unless a file gives others
  * @param honorLabels whether a label of the target's own replaces one of the job; otherwise it becomes {@code exported_…}
- * @param drop names of metrics that are not wanted; {@code *} stands for any characters
+ * @param drop the series that are not wanted, see {@link io.tocsin.collect.metrics.DropList}
  * @param limits what is taken of a target
  * @param honorTimestamps whether the time stamps of samples count; otherwise each sample is of the time of its scrape
  * @param fallbackProtocol the format of a response whose {@code Content-Type} names none; null to refuse it
@@ -223,6 +223,27 @@ public record ScrapeSettings(
     /** How long the readings of a scrape are fresh. */
     Duration ttl() {
         return every.multipliedBy(3).plus(timeout);
+    }
+
+    /**
+     * The targets in its configuration. Its label {@code instance} counts only for a single one: if several had it, a healthy one would
+     * hide a failing one.
+     *
+     * @param listed its {@link #targets}, or those before the start
+     * @param oneOfSeveral whether there are other members, which each scrape a loopback address of their own
+     */
+    List<TargetGroup> configured(List<String> listed, boolean oneOfSeveral) {
+        String instance = labels.getOrDefault("instance", "");
+        boolean isNamed = !instance.isBlank()
+                && listed.size() == 1
+                && discovery.isEmpty()
+                && !(oneOfSeveral && isLocal(listed.get(0)));
+        return List.of(new TargetGroup(listed, isNamed ? Map.of("instance", instance) : Map.of()));
+    }
+
+    private static boolean isLocal(String target) {
+        return problem(target).isEmpty()
+                && TargetAddress.parse(target, "http", "/").isLocal();
     }
 
     /** Whether a target is scraped in the same way under other settings, wherever they find their targets. */

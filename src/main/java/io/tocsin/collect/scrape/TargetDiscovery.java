@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the targets of a job: those of the configuration, and those that the sources of each {@link DiscoveryKind} list. No source waits for
@@ -118,7 +119,16 @@ final class TargetDiscovery {
             sources.add(new Source(source, stored.sources().getOrDefault(source.name(), Map.of())));
             replaced.remove(source.name());
         }
-        this.former = targets(groups(stored.configured(), stored.sources().values()), ignored -> {});
+        // before the start, the job's label instance may have been ignored or missing, and the node named after its
+        // address
+        this.former = Stream.of(configured(stored.configured()), TargetGroup.of(stored.configured()))
+                .distinct()
+                .flatMap(listed -> targets(groups(listed, stored.sources().values()), ignored -> {}).stream())
+                .toList();
+    }
+
+    private List<TargetGroup> configured(List<String> targets) {
+        return job.configured(targets, scope.collector().sharing().isOneOfSeveral());
     }
 
     /** Sorted by the name of their kind, so that all releases agree on which targets are beyond the limit. */
@@ -161,7 +171,7 @@ final class TargetDiscovery {
         } else if (answered) {
             lists.addAll(replaced.values());
         }
-        List<TargetGroup> groups = groups(job.targets(), lists);
+        List<TargetGroup> groups = groups(configured(job.targets()), lists);
         int count = groups.stream().mapToInt(group -> group.targets().size()).sum();
         if (count > MAX_TARGETS) {
             problems.add("found " + count + " targets, at most " + MAX_TARGETS
@@ -178,10 +188,11 @@ final class TargetDiscovery {
     }
 
     /** A file that several names match counts once. */
-    private static List<TargetGroup> groups(List<String> configured, Collection<Map<String, List<TargetGroup>>> lists) {
+    private static List<TargetGroup> groups(
+            List<TargetGroup> configured, Collection<Map<String, List<TargetGroup>>> lists) {
         Map<String, List<TargetGroup>> byName = new LinkedHashMap<>();
         lists.forEach(some -> some.forEach(byName::putIfAbsent));
-        List<TargetGroup> groups = new ArrayList<>(TargetGroup.of(configured));
+        List<TargetGroup> groups = new ArrayList<>(configured);
         byName.values().forEach(groups::addAll);
         return groups;
     }

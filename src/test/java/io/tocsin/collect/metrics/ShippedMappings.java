@@ -25,7 +25,7 @@ public final class ShippedMappings {
     }
 
     /** With one mapping in their place, which it writes into a folder. */
-    static MetricsMapper replacedBy(String yaml, Path folder) throws Exception {
+    public static MetricsMapper replacedBy(String yaml, Path folder) throws Exception {
         Files.writeString(Files.createDirectories(folder.resolve("exporters")).resolve("shop.yaml"), yaml);
         return of(Files.writeString(folder.resolve("tocsin.yaml"), "{}"), Budget.unlimited());
     }

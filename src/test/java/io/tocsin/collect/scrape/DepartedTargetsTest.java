@@ -145,6 +145,19 @@ class DepartedTargetsTest {
         return router.departures();
     }
 
+    /** The former node would otherwise page as silent. */
+    @Test
+    void nodeThatTheJobNamesByInstanceAfterARestartLeavesItsFormerName() throws Exception {
+        start("targets: [web-1]");
+        runUntil(() -> isStored("web-1"));
+        stop();
+
+        start("targets: [web-1], labels: {instance: shop}");
+        runUntil(() -> !gone().isEmpty());
+        assertThat(scraped()).containsExactly("shop");
+        assertThat(gone()).extracting(SystemState::node).containsExactly("web-1");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"targets", "pattern", "http_sd"})
     void targetThatLeavesDuringARestartIsGone(String kind) throws Exception {

@@ -105,6 +105,9 @@ public final class NodeCheck {
                 nodes.add(job.labels().get("node"));
             } else {
                 job.targets().forEach(target -> nodes.add(hostOf(target)));
+                if (job.labels().containsKey("instance")) {
+                    nodes.add(hostOf(job.labels().get("instance")));
+                }
             }
         }
         return nodes;
