@@ -55,6 +55,7 @@ class RowSpellingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '§', textBlock = """
             room_temperature,MX-1,               § the node "MX-1"                     § mx-1
+            room_temperature,MX-*,               § the node "MX-*" of room_temperature § mx-1
             Room_temperature,mx-1,               § the metric "Room_temperature"       § room_temperature
             room_temperature,*,team=DBA          § the team "DBA" of room_temperature  § dba
             node,receivers¶MX-*,ops              § the node "MX-*"                     § mx-1
@@ -92,9 +93,17 @@ class RowSpellingsTest {
     }
 
     @Test
-    void labelOfAnotherMetricSaysNothingAboutALimit() throws Exception {
-        start(limit("queue,*,team=DBA"));
-        fixture.put(0, temperature("mx-1", 0), metric("mx-1", "queue", 0, 1));
+    void seriesOfAnotherMetricSaysNothingAboutALimit() throws Exception {
+        start(limit("queue,MX-*,team=DBA"));
+        fixture.put(0, temperature("mx-1", 0), metric("web", "queue", 0, 1));
+
+        assertThat(fixture.alerts()).isEmpty();
+    }
+
+    @Test
+    void rowThatListsBothSpellingsIsRight() throws Exception {
+        start("node,labels,receivers\nMX-*|mx-*,team=~dba|DBA,ops");
+        fixture.put(0, temperature("mx-1", 0));
 
         assertThat(fixture.alerts()).isEmpty();
     }
@@ -125,7 +134,9 @@ class RowSpellingsTest {
                 new WebhookMessage.Content("fails", Severity.CRITICAL, null, labels, null, null, null);
         WebhookMessage message = new WebhookMessage("aws", labels, WebhookMessage.Kind.START, "k", null, content);
         fixture.command(0, new Command.Posted("default", message).json());
+        fixture.advance(121);
 
+        assertThat(fixture.alert(TYPE).state()).isEqualTo(AlertState.FIRING);
         assertThat(fixture.alert(TYPE).message()).contains("\"AWS\"", "\"aws\"");
     }
 

@@ -143,8 +143,8 @@ public final class ExceptionFiles {
         for (ExceptionRow row : rows) {
             ExceptionSelector selector = ExceptionSelector.of(row);
             RuleRef place = new RuleRef("", row.file(), row.line());
-            names.addPattern(RowNames.TYPE, selector.alert().text(), place);
-            names.addPattern(RowNames.NODE, selector.node().text(), place);
+            names.addPatterns("", RowNames.TYPE, place, selector.alert().text());
+            names.addPatterns("", RowNames.NODE, place, selector.node().text());
             selector.labels().matchers().forEach(matcher -> names.addMatcher("", matcher, place));
         }
     }

@@ -277,7 +277,8 @@ public final class LimitTable {
     public void addNames(RowNames names) {
         for (LimitRow row : rows.values()) {
             names.addMetric(row.metric(), row.rule());
-            names.addPattern(RowNames.NODE, row.node().text(), row.rule());
+            names.addPatterns(
+                    row.metric(), RowNames.NODE, row.rule(), row.node().text());
             row.labels().matchers().forEach(matcher -> names.addMatcher(row.metric(), matcher, row.rule()));
         }
     }

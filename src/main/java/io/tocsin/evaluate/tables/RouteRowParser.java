@@ -111,9 +111,9 @@ final class RouteRowParser {
     /** Adds the names by which the {@link #row} selects alerts. */
     void addNames(RowNames names, RuleRef row) {
         for (RouteColumn field : FIELDS) {
-            for (String value : cell(field).split("\\|")) {
-                names.addPattern(field == RouteColumn.TYPE ? RowNames.TYPE : field.wire(), value.strip(), row);
-            }
+            String[] values =
+                    Arrays.stream(cell(field).split("\\|")).map(String::strip).toArray(String[]::new);
+            names.addPatterns("", field == RouteColumn.TYPE ? RowNames.TYPE : field.wire(), row, values);
         }
         written.forEach(matcher -> names.addMatcher("", matcher, row));
     }

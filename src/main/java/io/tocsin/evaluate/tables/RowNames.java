@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The names by which the rows of all tables select series and alerts, indexed without regard to letter case for {@link SpellingCheck}.
@@ -74,9 +76,17 @@ public final class RowNames {
         add(new Name("", METRIC, metric, Form.TEXT), row);
     }
 
-    /** Adds a name that may have the wildcards of a {@link NodePattern}. */
-    void addPattern(String label, String text, RuleRef row) {
-        add(new Name("", label, text, new NodePattern(text).exact() ? Form.TEXT : Form.WILDCARDS), row);
+    /**
+     * Adds the alternatives of a cell, which may have the wildcards of a {@link NodePattern}.
+     *
+     * @param metric that of a row of a limit table, else empty. Its patterns are compared only with the series of that metric, so that
+     *     the default row for {@code batch-*} is nothing to a site that merely has a server {@code BATCH-1}
+     */
+    void addPatterns(String metric, String label, RuleRef row, String... texts) {
+        for (String text : inOneCase(texts)) {
+            boolean exact = new NodePattern(text).exact();
+            add(new Name(exact ? "" : metric, label, text, exact ? Form.TEXT : Form.WILDCARDS), row);
+        }
     }
 
     /** Adds the label of a matcher and its value; each of several values by itself, so that the right ones hide no wrong one. */
@@ -84,12 +94,22 @@ public final class RowNames {
         add(new Name(metric, LABEL, matcher.name(), Form.TEXT), row);
         String value = matcher.value();
         if (!matcher.isRegex() || ALTERNATIVES.matcher(value).matches()) {
-            for (String text : matcher.isRegex() ? value.split("\\|") : new String[] {value}) {
+            for (String text : matcher.isRegex() ? inOneCase(value.split("\\|")) : List.of(value)) {
                 add(new Name(metric, matcher.name(), text, Form.TEXT), row);
             }
         } else if (value.length() <= LARGEST_EXPRESSION && BoundedRegex.size(value) <= LARGEST_EXPRESSION) {
             add(new Name(metric, matcher.name(), value, Form.EXPRESSION), row);
         }
+    }
+
+    /** Whoever writes {@code prod|PROD} has thought of the letter case. */
+    private static List<String> inOneCase(String[] alternatives) {
+        Map<String, List<String>> alike = Stream.of(alternatives)
+                .collect(Collectors.groupingBy(RowNames::lower, LinkedHashMap::new, Collectors.toList()));
+        return alike.values().stream()
+                .filter(one -> one.size() == 1)
+                .map(one -> one.get(0))
+                .toList();
     }
 
     private void add(Name name, RuleRef row) {
