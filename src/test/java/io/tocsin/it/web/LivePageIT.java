@@ -28,6 +28,10 @@ class LivePageIT {
     class OnCall extends OnCallCases {}
 
     @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Slips extends PageSlipCases {}
+
+    @Nested
     class PageForm extends PageFormCases {}
 
     @Nested
