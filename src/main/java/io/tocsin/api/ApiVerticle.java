@@ -239,20 +239,22 @@ public final class ApiVerticle extends VerticleBase {
         ApiPorts ports = sources.ports();
         reads = new BlockingReads(vertx, sources.metrics());
         routes.add(new AlertRoutes(ports.monitor().queries(), reads, sources.history()).routes());
-        routes.add(new NoteRoutes(reads, sources.history(), notes, sources.clock()).routes());
+        NoteRoutes noteRoutes = new NoteRoutes(reads, sources.history(), notes, sources.clock());
+        routes.add(noteRoutes.routes());
         routes.add(new RunbookRoutes(reads, sources.history(), runbooks).routes());
         routes.add(new ManualRoutes(reads).routes());
         routes.add(new WhyRoutes(ports.monitor().queries(), ports.replays(), reads, sources.history(), sources.clock())
                 .routes());
         routes.add(new ChangeRoutes(ports.monitor().commands().caller()).routes());
         routes.add(new ColleaguePageRoutes(ports.monitor().commands().caller(), reads, sources.history()).routes());
-        routes.add(new CommandRoutes(ports.monitor().commands().caller()).routes());
+        routes.add(new CommandRoutes(ports.monitor().commands().caller(), noteRoutes).routes());
         routes.add(new TeamRoutes(ports.monitor().queries().caller()).routes());
         routes.add(new BulkRoutes(
                         ports.monitor().commands(),
                         ports.monitor().silences(),
                         reads,
                         sources.history(),
+                        noteRoutes,
                         security.auditor())
                 .routes());
         routes.add(new SilenceRoutes(ports.monitor().silences().caller()).routes());

@@ -43,6 +43,7 @@ final class BulkRoutes {
     private final SilenceRequests silences;
     private final BlockingReads reads;
     private final History history;
+    private final NoteRoutes notes;
     private final AuditWriter auditor;
 
     BulkRoutes(
@@ -50,11 +51,13 @@ final class BulkRoutes {
             Port<SilenceRequests> silences,
             BlockingReads reads,
             History history,
+            NoteRoutes notes,
             AuditWriter auditor) {
         this.commands = commands.caller(TIMEOUT);
         this.silences = silences.caller(TIMEOUT);
         this.reads = reads;
         this.history = history;
+        this.notes = notes;
         this.auditor = auditor;
     }
 
@@ -101,18 +104,21 @@ final class BulkRoutes {
 
     private void ack(RoutingContext ctx) {
         BodyFields fields = fields(ctx, CommandKeys.ACK, "\"acknowledged_by\": \"ann\", \"message\": \"on it\"");
-        sendForEach(ctx, ids(ctx, fields), "ack", CommandRoutes.acknowledgement(ctx, fields));
+        sendForEach(ctx, ids(ctx, fields), "ack", CommandRoutes.acknowledgement(ctx, fields, commands, notes));
     }
 
     private void resolve(RoutingContext ctx) {
         BodyFields fields = fields(ctx, CommandKeys.RESOLVE, "\"resolved_by\": \"ann\"");
-        sendForEach(ctx, ids(ctx, fields), "resolve", CommandRoutes.resolution(ctx, fields));
+        List<String> ids = ids(ctx, fields);
+        Function<String, Command> resolution = CommandRoutes.resolution(ctx, fields);
+        sendForEach(ctx, ids, "resolve", id -> commands.execute(Caller.of(ctx).limited(resolution.apply(id))));
     }
 
     /** Sends all commands at once, so that the store commits them in few groups. */
-    private void sendForEach(RoutingContext ctx, List<String> ids, String action, Function<String, Command> command) {
+    private void sendForEach(
+            RoutingContext ctx, List<String> ids, String action, Function<String, Future<JsonObject>> command) {
         List<Future<Result>> results = ids.stream()
-                .map(id -> commands.execute(Caller.of(ctx).limited(command.apply(id)))
+                .map(id -> command.apply(id)
                         .map(alert ->
                                 new Result(id, null, alert.getJsonArray("for_all_teams"), alert.getJsonArray("covers")))
                         .otherwise(failure -> new Result(id, Responses.fault(ctx, failure)))

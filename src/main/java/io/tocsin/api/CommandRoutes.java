@@ -11,6 +11,8 @@ import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
 import io.tocsin.silence.AccountScope;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.List;
@@ -28,9 +30,11 @@ final class CommandRoutes {
     private static final int MAX_MESSAGE_LENGTH = 4096;
 
     private final Commands commands;
+    private final NoteRoutes notes;
 
-    CommandRoutes(Commands commands) {
+    CommandRoutes(Commands commands, NoteRoutes notes) {
         this.commands = commands;
+        this.notes = notes;
     }
 
     List<HttpRoute> routes() {
@@ -61,11 +65,12 @@ final class CommandRoutes {
     private void ack(RoutingContext ctx) {
         BodyFields fields = BodyFields.of(
                 ctx, CommandKeys.ACK, "{\"acknowledged_by\": \"ann\", \"message\": \"on it\", \"for\": \"2h\"}");
-        send(ctx, acknowledgement(ctx, fields).apply(id(ctx)));
+        Responses.send(ctx, acknowledgement(ctx, fields, commands, notes).apply(id(ctx)));
     }
 
-    /** The checked command to acknowledge, by the id of an alert. */
-    static Function<String, Command> acknowledgement(RoutingContext ctx, BodyFields fields) {
+    /** Checks the request to acknowledge, and returns what carries it out for the id of an alert. */
+    static Function<String, Future<JsonObject>> acknowledgement(
+            RoutingContext ctx, BodyFields fields, Commands commands, NoteRoutes notes) {
         String message = fields.optional("message", MAX_MESSAGE_LENGTH);
         String by = Caller.of(ctx).actorIn(fields, "acknowledged_by");
         String written = fields.optional("for", MAX_NAME_LENGTH);
@@ -74,7 +79,9 @@ final class CommandRoutes {
         return id -> {
             Command.Acknowledge ack = new Command.Acknowledge(id, by, message == null ? "" : message, null, null);
             Command lasting = written == null ? ack : ack.lasting(lasts);
-            return team == null ? lasting : new Command.Limited(lasting, AccountScope.ALL, team);
+            Command command = team == null ? lasting : new Command.Limited(lasting, AccountScope.ALL, team);
+            return commands.execute(Caller.of(ctx).limited(command))
+                    .compose(reply -> notes.keepLateMessage(ctx, ack, reply));
         };
     }
 

@@ -1,9 +1,11 @@
 package io.tocsin.api;
 
+import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.CommandKeys;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Tokens;
+import io.tocsin.monitor.port.Command;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
@@ -70,13 +72,38 @@ final class NoteRoutes {
         if (message.isEmpty() && verdict == null) {
             throw HttpFault.invalid("message: is missing or blank; a note needs a message, a verdict or both");
         }
-        String id = HexFormat.of().formatHex(Tokens.random(ID_BYTES));
         Responses.send(
                 ctx,
                 reads.read(() -> fired(alertId))
-                        .map(alert -> new Note(id, alertId, alert.key(), clock.instant(), author, verdict, message))
-                        .compose(note -> written(ctx, notes.add(note)))
-                        .map(stored -> audited(caller, stored.orElseThrow(NoteRoutes::tooMany))));
+                        .compose(alert -> store(ctx, alert, author, verdict, message))
+                        .map(stored -> audited(caller, stored)));
+    }
+
+    private Future<Note> store(RoutingContext ctx, Alert alert, String author, Note.Verdict verdict, String message) {
+        String id = HexFormat.of().formatHex(Tokens.random(ID_BYTES));
+        return written(ctx, notes.add(new Note(id, alert.id(), alert.key(), clock.instant(), author, verdict, message)))
+                .map(stored -> stored.orElseThrow(NoteRoutes::tooMany));
+    }
+
+    /**
+     * Stores the message of an acknowledgement as a note, if an earlier acknowledgement has kept its place.
+     *
+     * @param reply the alert after the command, which is also the result
+     */
+    Future<JsonObject> keepLateMessage(RoutingContext ctx, Command.Acknowledge ack, JsonObject reply) {
+        boolean late = reply.getBoolean("unchanged", false)
+                || reply.getString("acknowledged_by") != null && !ack.by().equals(reply.getString("acknowledged_by"));
+        if (!late || ack.message().isBlank() || ack.message().equals(reply.getString("ack_message"))) {
+            return Future.succeededFuture(reply);
+        }
+        return store(ctx, AlertJson.decode(reply), ack.by(), null, ack.message().strip())
+                .map(reply)
+                .recover(failure -> {
+                    HttpFault why = Responses.fault(ctx, failure);
+                    return Future.failedFuture(new HttpFault(
+                            why.status(),
+                            "the alert is already acknowledged, and your note was not saved: " + why.getMessage()));
+                });
     }
 
     /** A pending alert that does not fire is discarded, and a later one gets its id. */

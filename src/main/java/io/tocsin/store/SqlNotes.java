@@ -21,6 +21,7 @@ final class SqlNotes implements NoteStore {
     private static final String OF_KEY = " WHERE cluster = ? AND alert_type = ? AND subject = ?";
     private static final String INSERT =
             "INSERT INTO note (" + COLUMNS + ", life) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    private static final String LAST = SELECT + " WHERE alert_id = ? ORDER BY at DESC, id DESC LIMIT 1";
     private static final String PREVIOUS = SELECT + OF_KEY
             + " AND life < ? ORDER BY CASE WHEN message = '' THEN 1 ELSE 0 END, at DESC, id DESC LIMIT 1";
     private static final String VERDICTS =
@@ -41,6 +42,13 @@ final class SqlNotes implements NoteStore {
     public CompletionStage<Optional<Note>> add(Note note) {
         AlertKey key = note.key();
         return writer.run("storing a note", c -> {
+            Optional<Note> repeated = StatementBatch.first(c, LAST, SqlNotes::note, note.alertId())
+                    .filter(other -> other.author().equals(note.author())
+                            && other.verdict() == note.verdict()
+                            && other.message().equals(note.message()));
+            if (repeated.isPresent()) {
+                return repeated;
+            }
             if (number(c, "SELECT COUNT(*) FROM note WHERE alert_id = ?", note.alertId()) >= MOST_PER_ALERT) {
                 return Optional.empty();
             }

@@ -1165,7 +1165,7 @@ abstract class StoreContract {
     void notesOnAnAlertAreLimited() {
         Life alert = life("main", "n1", 1, 1, AlertState.FIRING);
         for (int i = 0; i < NoteStore.MOST_PER_ALERT; i++) {
-            assertThat(note("n" + i, alert, i, null, "text")).isPresent();
+            assertThat(note("n" + i, alert, i, null, "text " + i)).isPresent();
         }
         assertThat(note("more", alert, 0, null, "text")).isEmpty();
     }

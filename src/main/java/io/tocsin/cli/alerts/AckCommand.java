@@ -97,7 +97,7 @@ public final class AckCommand extends RemoteCommand {
                 unchanged ? "no change, already acknowledged" : "acknowledged",
                 "by " + Json.text(alert, "acknowledged_by") + (until.isEmpty() ? "" : " until " + until) + only + over);
         if (unchanged && !message.isBlank() && !message.equals(Json.text(alert, "ack_message"))) {
-            reply.warn("your note was not saved; add it with ./tocsin note " + id + " -m TEXT");
+            reply.note("your note was added to the alert; ./tocsin note " + id + " shows it");
         }
         AlertSelection.printCovered(List.of(alert), reply);
         return 0;

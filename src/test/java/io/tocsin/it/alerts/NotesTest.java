@@ -92,6 +92,23 @@ class NotesTest {
     }
 
     @Test
+    void messageOfALateAcknowledgementBecomesANoteOnce() {
+        String taken = alert("late", "unhealthy", "firing");
+        String free = alert("free", "unhealthy", "firing");
+        as("bob", "ack", taken, "-m", "mine");
+
+        assertThat(as("ann", "ack", taken, "-m", "the cable").err()).contains("your note was added");
+        as("ann", "ack", taken, "-m", "the cable");
+        assertThat(as("ann", "ack", taken, free, "-m", "the switch").code()).isZero();
+
+        assertThat(admin().get("/api/v1/alerts/" + taken + "/notes").json().getJsonArray("notes"))
+                .extracting(note -> ((JsonObject) note).getString("message"))
+                .containsExactly("the cable", "the switch");
+        assertThat(admin().alert(taken).getString("ack_message")).isEqualTo("mine");
+        assertThat(as("eve", "note", free).err()).contains("has no notes");
+    }
+
+    @Test
     void viewerWritesNoNoteAndOnlyAuthorOrAdminDeletesOne() {
         String alert = alert("n2", "unhealthy", "firing");
         assertThat(as("eve", "note", alert, "--real").err()).contains("needs the role responder");

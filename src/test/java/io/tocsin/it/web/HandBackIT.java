@@ -186,7 +186,7 @@ class HandBackIT {
         assertThat(tocsin.run("ack", id, "--by", "eve").out()).contains("no change, already acknowledged");
         assertThat(tocsin.run("ack", id, "--by", "eve").err()).doesNotContain("note");
         assertThat(tocsin.run("ack", id, "--by", "eve", "-m", "on it").err())
-                .contains("your note was not saved; add it with ./tocsin note " + id);
+                .contains("your note was added to the alert; ./tocsin note " + id);
         assertThat(page.locator("[data-act=unack]")).isVisible();
         page.click("[data-act=escalate]");
         page.selectOption("dialog select", "cem");
