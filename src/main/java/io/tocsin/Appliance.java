@@ -406,7 +406,7 @@ public final class Appliance implements AutoCloseable {
         notifiers = new NotifyPart(
                 new NotifyPart.Member(vertx, store, members, clock, registry),
                 Kinds.RECEIVERS,
-                new NotifyCalls(ports.notifiers(), ports.monitor(), ports.onCall()),
+                new NotifyCalls(ports.notifiers(), ports.monitor(), ports.onCall(), onCall),
                 routes,
                 answerLinks,
                 onCall);

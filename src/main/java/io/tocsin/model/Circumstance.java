@@ -36,7 +36,9 @@ public record Circumstance(Kind kind, String phrase, String value) {
         /** The alert has begun to flap. */
         FLAPS,
         /** The phrase explains why Tocsin notifies now, and says nothing about the fault. */
-        MECHANICS
+        MECHANICS,
+        /** The alert waits for the response of a rota or a person, which a chat may mention. The value is that name. */
+        ASKS
     }
 
     /** One whose words stay as they are. */
@@ -52,6 +54,11 @@ public record Circumstance(Kind kind, String phrase, String value) {
     /** One of the kind {@link Kind#STANDS_IN}. */
     public static Circumstance standsIn(String reason) {
         return new Circumstance(Kind.STANDS_IN, "", reason);
+    }
+
+    /** One of the kind {@link Kind#ASKS}. */
+    public static Circumstance asks(String name) {
+        return new Circumstance(Kind.ASKS, "", name);
     }
 
     /** One of the kind {@link Kind#WITHDRAWN_AT}. */

@@ -1,9 +1,11 @@
 package io.tocsin.notify;
 
 import io.tocsin.connect.Connector;
+import io.tocsin.oncall.Recipients;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -18,13 +20,15 @@ import java.util.function.Supplier;
  * @param progress of the notifications of an alert that the receiver accepted, by the alert's id, newest first; see {@link
  *     DeliveryResult#progress}
  * @param answerPaths path below Tocsin's address at which a person answers a notification without a log-in; empty for none
+ * @param onCall the people and rotas in force
  */
 public record ReceiverServices(
         Connector connector,
         Supplier<Instant> now,
         FencingCheck fence,
         Function<String, CompletionStage<List<Map<String, String>>>> progress,
-        AnswerPaths answerPaths) {
+        AnswerPaths answerPaths,
+        Supplier<Recipients> onCall) {
 
     /** Without links to answer notifications. */
     public ReceiverServices(
@@ -35,6 +39,16 @@ public record ReceiverServices(
         this(connector, now, fence, progress, AnswerPaths.NONE);
     }
 
+    /** With nobody on call. */
+    public ReceiverServices(
+            Connector connector,
+            Supplier<Instant> now,
+            FencingCheck fence,
+            Function<String, CompletionStage<List<Map<String, String>>>> progress,
+            AnswerPaths paths) {
+        this(connector, now, fence, progress, paths, () -> new Recipients(Set.of()));
+    }
+
     /** For a process without other members, and a receiver without recorded progress. */
     public static ReceiverServices of(Connector connector, Supplier<Instant> now) {
         return new ReceiverServices(
@@ -43,7 +57,12 @@ public record ReceiverServices(
 
     /** The same with links to answer notifications. */
     public ReceiverServices answeredAt(AnswerPaths paths) {
-        return new ReceiverServices(connector, now, fence, progress, paths);
+        return new ReceiverServices(connector, now, fence, progress, paths, onCall);
+    }
+
+    /** The same with people and rotas. */
+    public ReceiverServices withOnCall(Supplier<Recipients> present) {
+        return new ReceiverServices(connector, now, fence, progress, answerPaths, present);
     }
 
     /**

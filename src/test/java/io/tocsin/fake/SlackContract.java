@@ -2,6 +2,7 @@ package io.tocsin.fake;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.regex.Pattern;
 final class SlackContract {
     private static final Pattern BARE_AMPERSAND = Pattern.compile("&(?!(amp|lt|gt);)");
     private static final Pattern OPENING = Pattern.compile("<(?!https?://[^|<>\\s]+(\\|[^<>|]*)?>)");
+    private static final Pattern ON_CALL = Pattern.compile("^On call: (?:(?:<@\\w+>|`[^`<]+`)(?:, )?)+");
     private static final int ALL_BLOCKS = 13_200;
 
     private final List<String> wrong = new ArrayList<>();
@@ -21,6 +23,10 @@ final class SlackContract {
     static List<String> check(JsonObject message) {
         SlackContract contract = new SlackContract();
         contract.length("text", message.getValue("text"), 1, 40_000);
+        if (message.containsKey("ts")
+                && message.getString("text", "").getBytes(StandardCharsets.UTF_8).length > 4_000) {
+            contract.wrong.add("the text of an update has more than 4,000 bytes");
+        }
         contract.blocks(message.getJsonArray("blocks"));
         JsonArray attachments = message.getJsonArray("attachments", new JsonArray());
         contract.count("attachments", attachments, 20);
@@ -106,7 +112,8 @@ final class SlackContract {
         } else if (value instanceof JsonArray array) {
             array.forEach(item -> escapes(where, item));
         } else if (value instanceof String text) {
-            if (text.contains("<!") || OPENING.matcher(text).find()) {
+            if (text.contains("<!")
+                    || OPENING.matcher(ON_CALL.matcher(text).replaceFirst("")).find()) {
                 wrong.add("security: unescaped < in " + where);
             }
             if (BARE_AMPERSAND.matcher(text).find()) {

@@ -87,6 +87,11 @@ public final class Addressing {
             String note = notices.recipients.receivers().contains(receiver) ? null : DeliveryPlan.RECEIVER_ABSENT;
             boolean ends = notice.news().kind() == ChangeKind.RESOLVED && notice.skipped() == null;
             Notice decided = ends ? resolution(notice, kinds.apply(receiver), notices, due) : notice;
+            if (notice.asksForAnswer() && kinds.apply(receiver) == ChangeFilter.MESSAGES) {
+                for (String name : notice.audience().people().names()) {
+                    decided = decided.stating(Circumstance.asks(name));
+                }
+            }
             notifications.add(notification(alert, decided, first, notices.now, due, note));
             Duration interval = interval(notice);
             if (interval != null && !keepsReminder(notice, notices)) {

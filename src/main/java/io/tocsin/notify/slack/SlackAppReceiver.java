@@ -9,6 +9,7 @@ import io.tocsin.notify.Digest;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.FencingCheck;
 import io.tocsin.notify.Receiver;
+import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.notify.template.Wording;
@@ -52,6 +53,7 @@ final class SlackAppReceiver implements Receiver {
 
     private final SlackSettings settings;
     private final Wording wording;
+    private final SlackMentions mentions;
     private final WebhookClient post;
     private final WebhookClient update;
     private final Function<String, CompletionStage<List<Map<String, String>>>> progress;
@@ -62,20 +64,15 @@ final class SlackAppReceiver implements Receiver {
     /**
      * For one channel.
      *
-     * @param progress of the notifications of an alert that Slack accepted, newest first
      * @throws IllegalArgumentException if the address of the API is invalid or not allowed
      */
-    SlackAppReceiver(
-            Connector connector,
-            SlackSettings settings,
-            Supplier<Instant> now,
-            FencingCheck fence,
-            Function<String, CompletionStage<List<Map<String, String>>>> progress) {
+    SlackAppReceiver(SlackSettings settings, ReceiverServices services) {
         this.settings = settings;
         this.wording = SlackMessage.wording(settings);
-        this.progress = progress;
-        this.post = client(connector, settings, "/chat.postMessage", now, fence);
-        this.update = client(connector, settings, "/chat.update", now, fence);
+        this.mentions = new SlackMentions(settings.mention(), services);
+        this.progress = services.progress();
+        this.post = client(services.connector(), settings, "/chat.postMessage", services.now(), services.fence());
+        this.update = client(services.connector(), settings, "/chat.update", services.now(), services.fence());
     }
 
     /** A method of Slack's Web API, called as the app's bot. */
@@ -135,13 +132,18 @@ final class SlackAppReceiver implements Receiver {
 
     private Future<DeliveryResult> post(Notification notification) {
         boolean plain = SlackReceiver.plain(notification);
-        return post.post(message(notification).put("channel", settings.channel()), answer -> classify(answer, plain));
+        JsonObject message = mentions.addTo(message(notification), List.of(notification));
+        return post.post(message.put("channel", settings.channel()), answer -> classify(answer, plain));
     }
 
     private Future<DeliveryResult> update(Place place, Notification notification, boolean replies) {
         boolean plain = SlackReceiver.plain(notification);
         JsonObject message = message(notification).put("channel", place.channel).put("ts", place.timestamp);
         List.of("mrkdwn", "unfurl_links", "unfurl_media").forEach(message::remove);
+        if (!settings.mention().isEmpty()) {
+            // an edit notifies nobody, so the mention moves to the reply
+            message.put("blocks", new JsonArray());
+        }
         if (plain) {
             // Slack keeps attachments that an update leaves out
             message.put("attachments", new JsonArray());
@@ -159,7 +161,7 @@ final class SlackAppReceiver implements Receiver {
 
     /** Tells the change in the thread of the message. */
     private Future<DeliveryResult> reply(Place place, Notification notification, DeliveryResult updated) {
-        JsonObject reply = SlackMessage.fallback(notification, wording)
+        JsonObject reply = mentions.addTo(SlackMessage.fallback(notification, wording), List.of(notification))
                 .put("channel", place.channel)
                 .put("thread_ts", place.timestamp)
                 .put("reply_broadcast", NEED_ATTENTION.contains(notification.change()));
@@ -212,6 +214,7 @@ final class SlackAppReceiver implements Receiver {
                 : settings.answers() == null
                         ? SlackDigest.of(digest, wording)
                         : SlackDigest.withButton(digest, wording);
+        mentions.addTo(message, digest.notifications());
         // no later change of one of the alerts may replace this message, so its place is not recorded
         return post.post(message.put("channel", settings.channel()), answer -> SlackReceiver.classify(answer, plain));
     }

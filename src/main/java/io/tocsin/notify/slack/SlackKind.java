@@ -16,6 +16,7 @@ import io.tocsin.platform.settings.RecordBuilder;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The receivers of type {@code slack}, and the route at which Slack reports clicks on their buttons. */
@@ -38,6 +39,12 @@ public final class SlackKind implements ReceiverType<SlackSettings> {
     @Override
     public SlackSettings read(ConfigSection entry, RecordBuilder keys) {
         Addresses.checkEncrypted(entry, entry, entry.has("token") ? "api" : "url");
+        entry.<Map<String, String>>value("mention").forEach((person, id) -> {
+            if (!id.matches("[UW][A-Z0-9]{2,30}")) {
+                entry.section("mention").problem(person, "is not the id of a member of Slack, such as U012ABC");
+            }
+        });
+        entry.section("mention").skipRest();
         if (!entry.has("token")) {
             return keys.without("token", "api", "answers")
                     .with("channel", entry.has("channel") ? entry.text("channel") : null)
@@ -56,9 +63,8 @@ public final class SlackKind implements ReceiverType<SlackSettings> {
     @Override
     public Receiver create(SlackSettings settings, ReceiverServices services) {
         return settings.token() == null
-                ? new SlackReceiver(services.connector(), settings, services.now(), services.fence())
-                : new SlackAppReceiver(
-                        services.connector(), settings, services.now(), services.fence(), services.progress());
+                ? new SlackReceiver(settings, services)
+                : new SlackAppReceiver(settings, services);
     }
 
     @Override
@@ -83,7 +89,8 @@ public final class SlackKind implements ReceiverType<SlackSettings> {
 
         @Override
         public Receiver create(SlackSettings settings, ReceiverServices services) {
-            return SlackKind.this.create(settings, services);
+            return SlackKind.this.create(
+                    settings, services.withOnCall(member.calls().onCall()));
         }
 
         @Override

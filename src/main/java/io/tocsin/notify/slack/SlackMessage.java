@@ -23,7 +23,10 @@ import java.util.stream.Stream;
 final class SlackMessage {
     private static final int HEADER = 150;
     static final int LINE = 400;
-    private static final int BODY = 2_500;
+
+    /** In bytes. An update takes 4,000 bytes of text, and a reply with a mention has the text in a section. */
+    private static final int BODY = 3_000;
+
     private static final int FIELD = 300;
     private static final String BLUE = "#2f81f7";
     private static final int SECTION = 3_000;
@@ -61,7 +64,7 @@ final class SlackMessage {
 
     /** The same as plain text, for a webhook that rejects blocks. */
     static JsonObject fallback(Notification notification, Wording wording) {
-        return plain(SlackText.escape(summary(notification, wording), BODY));
+        return plain(SlackText.escapeWithinBytes(summary(notification, wording), BODY));
     }
 
     /** A message that consists of text only, escaped already. */
@@ -157,7 +160,7 @@ final class SlackMessage {
         return escaped(SlackText.escape(text, max));
     }
 
-    private static JsonObject escaped(String text) {
+    static JsonObject escaped(String text) {
         return new JsonObject().put("type", "plain_text").put("text", text).put("emoji", false);
     }
 

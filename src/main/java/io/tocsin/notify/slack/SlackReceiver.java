@@ -1,22 +1,20 @@
 package io.tocsin.notify.slack;
 
-import io.tocsin.connect.Connector;
 import io.tocsin.model.Notification;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.Endpoint;
-import io.tocsin.notify.FencingCheck;
 import io.tocsin.notify.Receiver;
+import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.notify.template.Wording;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * Posts to an incoming webhook of Slack. Slack cannot detect repeated messages, so after an unknown result a message
@@ -50,6 +48,7 @@ final class SlackReceiver implements Receiver {
 
     private final SlackSettings settings;
     private final Wording wording;
+    private final SlackMentions mentions;
     private final WebhookClient webhook;
 
     /**
@@ -57,20 +56,15 @@ final class SlackReceiver implements Receiver {
      *
      * @throws IllegalArgumentException if its address is invalid or not allowed
      */
-    SlackReceiver(Connector connector, SlackSettings settings, Supplier<Instant> now, FencingCheck fence) {
-        this(
-                settings,
-                new WebhookClient(
-                        connector,
-                        Endpoint.secret("receivers." + settings.name() + ".url", settings.url(), settings.allowHttp()),
-                        now,
-                        fence));
-    }
-
-    SlackReceiver(SlackSettings settings, WebhookClient webhook) {
+    SlackReceiver(SlackSettings settings, ReceiverServices services) {
         this.settings = settings;
         this.wording = SlackMessage.wording(settings);
-        this.webhook = webhook;
+        this.mentions = new SlackMentions(settings.mention(), services);
+        this.webhook = new WebhookClient(
+                services.connector(),
+                Endpoint.secret("receivers." + settings.name() + ".url", settings.url(), settings.allowHttp()),
+                services.now(),
+                services.fence());
     }
 
     @Override
@@ -78,7 +72,7 @@ final class SlackReceiver implements Receiver {
         boolean plain = plain(notification);
         JsonObject message =
                 plain ? SlackMessage.fallback(notification, wording) : SlackMessage.of(notification, wording);
-        return post(message, plain);
+        return post(mentions.addTo(message, List.of(notification)), plain);
     }
 
     @Override
@@ -95,7 +89,7 @@ final class SlackReceiver implements Receiver {
     public Future<DeliveryResult> deliver(Digest digest) {
         boolean plain = digest.notifications().stream().anyMatch(SlackReceiver::plain);
         JsonObject message = plain ? SlackDigest.fallback(digest, wording) : SlackDigest.of(digest, wording);
-        return post(message, plain);
+        return post(mentions.addTo(message, digest.notifications()), plain);
     }
 
     /** A legacy webhook posts in the channel that a message names; that of an app ignores it. */

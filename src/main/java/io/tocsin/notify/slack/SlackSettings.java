@@ -4,6 +4,7 @@ import io.tocsin.model.Secret;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.template.WordingSettings;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * A receiver of type {@code slack}.
@@ -18,6 +19,7 @@ import java.time.Duration;
  * @param wording the title and text of messages
  * @param allowHttp whether its addresses may be {@code http://} to another host
  * @param mrkdwn whether the configured text is written in Slack's markup
+ * @param mention the ids at Slack of the people whom messages mention while they are on call, by their names
  */
 public record SlackSettings(
         String name,
@@ -29,9 +31,14 @@ public record SlackSettings(
         SlackAnswerSettings answers,
         WordingSettings wording,
         boolean allowHttp,
-        boolean mrkdwn)
+        boolean mrkdwn,
+        Map<String, String> mention)
         implements ReceiverSettings {
-    /** With a plain text. */
+    public SlackSettings {
+        mention = Map.copyOf(mention);
+    }
+
+    /** With a plain text, and without mentions. */
     public SlackSettings(
             String name,
             Secret url,
@@ -42,7 +49,7 @@ public record SlackSettings(
             SlackAnswerSettings answers,
             WordingSettings wording,
             boolean allowHttp) {
-        this(name, url, link, token, channel, api, answers, wording, allowHttp, false);
+        this(name, url, link, token, channel, api, answers, wording, allowHttp, false, Map.of());
     }
 
     /** With {@code http://} on loopback only. */

@@ -1,6 +1,7 @@
 package io.tocsin.notify.slack;
 
 import io.tocsin.model.Text;
+import java.nio.charset.StandardCharsets;
 
 /** Escapes text from outside for Slack, so that it cannot mention anybody, link, format or break the layout. */
 final class SlackText {
@@ -27,6 +28,19 @@ final class SlackText {
             }
         }
         return out.toString();
+    }
+
+    /** The same within {@code max} bytes of UTF-8. */
+    static String escapeWithinBytes(String text, int max) {
+        String escaped = escape(text, max);
+        for (int bytes = bytes(escaped); bytes > max; bytes = bytes(escaped)) {
+            escaped = escape(text, escaped.length() * max / bytes);
+        }
+        return escaped;
+    }
+
+    private static int bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     /** The same for a text of several lines, which stay lines. */

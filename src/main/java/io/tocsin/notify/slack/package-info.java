@@ -6,6 +6,7 @@
  *
  * <ul>
  *   <li>{@link SlackMessage}, {@link SlackButton} and {@link SlackDigest} write a message, its buttons and a digest.
+ *   <li>{@link SlackMentions} adds the people on call.
  *   <li>{@link SlackReceiver} sends to an incoming webhook, and {@link SlackAppReceiver} as an app.
  *   <li>{@link SlackAnswerVerticle} takes what people respond in Slack.
  * </ul>

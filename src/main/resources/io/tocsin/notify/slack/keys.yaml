@@ -16,6 +16,8 @@ kinds:
          required: "write the id that Slack shows in the details of the channel, such as C0123456789",
          invalid: "is not a channel; write \"#name\", or the id that Slack shows in the details of the channel, such as C0123456789"}
       mrkdwn: {type: flag, default: false, example: true, about: "whether text is written in Slack's markup, with *bold* and <URL|links>"}
+      mention:
+        {type: map, example: {ann: U012ABC}, about: "ids at Slack by person, to mention whoever is on call for an alert"}
       api: {type: receiver_url, default: "https://slack.com/api", about: "with token: Slack's Web API"}
       app_token:
         {secret: true, example: xapp-…, pattern: 'xapp-[\s\S]*', about: "with token: buttons to respond, by Socket Mode",

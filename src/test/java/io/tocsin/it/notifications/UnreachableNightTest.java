@@ -62,7 +62,7 @@ class UnreachableNightTest {
                 folder.resolve("tocsin.yaml"),
                 twilio.config("http://127.0.0.1:" + port) + """
                 telemetry: {default_ttl: 24h}
-                receivers: {slack: {url: "%s"}}
+                receivers: {slack: {url: "%s", mention: {ann: U012ABC, bob: U034DEF}}}
                 oncall:
                   rotas: {oncall: {people: [ann, bob], from: "2026-03-02"}}
                   people: {ann: %s, bob: %s}
@@ -118,6 +118,18 @@ class UnreachableNightTest {
         return http.get(path).json().getJsonArray(field).stream()
                 .map(JsonObject.class::cast)
                 .toList();
+    }
+
+    @Test
+    void slackMentionsThePersonOnCallButNotAtTheEnd() throws Exception {
+        start(person(ANN, "sms"), person(BOB, "sms"), "type,receivers\ncomponent_unhealthy,\"slack,oncall\"\n");
+        databaseFails();
+        eventually(() -> assertThat(slack.messages()).hasSize(1));
+        http.telemetry(JsonObject.of("type", "component_health", "node", "n1", "component", "db", "status", "healthy"));
+        clock.passing(Duration.ofSeconds(2)).until(() -> slack.messages().size() == 2);
+
+        assertThat(slack.messages().get(0).encode()).contains("\"On call: <@U012ABC>\"");
+        assertThat(slack.messages().get(1).encode()).contains("Resolved").doesNotContain("On call");
     }
 
     /** Receiver, change and state of each notification. */

@@ -14,6 +14,7 @@ import io.tocsin.notify.Eventually;
 import io.tocsin.notify.FakeAnswers;
 import io.tocsin.notify.FencingCheck;
 import io.tocsin.notify.ReceiverAnswer;
+import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.platform.clock.ManualClock;
@@ -54,12 +55,13 @@ class SlackAnswerVerticleTest {
                         Secret.of(SignedRequest.SECRET), Secret.of("xapp-fake"), Map.of("U012ABC", "ann")));
         Connector connector = new Connector(vertx);
         receiver = new SlackAppReceiver(
-                connector,
                 settings,
-                () -> SampleNotifications.T0,
-                FencingCheck.ALWAYS,
-                alertId -> CompletableFuture.completedStage(
-                        List.of(Map.of("channel", "C0123", "ts", "1503435956.000001"))));
+                new ReceiverServices(
+                        connector,
+                        () -> SampleNotifications.T0,
+                        FencingCheck.ALWAYS,
+                        alertId -> CompletableFuture.completedStage(
+                                List.of(Map.of("channel", "C0123", "ts", "1503435956.000001")))));
         verticle = new SlackAnswerVerticle(
                 List.of(settings),
                 connector,

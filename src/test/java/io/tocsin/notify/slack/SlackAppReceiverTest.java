@@ -11,10 +11,13 @@ import io.tocsin.model.Secret;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.FencingCheck;
+import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.notify.template.WordingSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,11 +51,12 @@ class SlackAppReceiverTest {
 
     private SlackAppReceiver receiver(Vertx vertx, String token, String channel) {
         return new SlackAppReceiver(
-                new Connector(vertx),
                 new SlackSettings("slack", null, "http://127.0.0.1:8626", Secret.of(token), channel, slack.api()),
-                () -> SampleNotifications.T0,
-                FencingCheck.ALWAYS,
-                alertId -> CompletableFuture.completedStage(List.copyOf(answers)));
+                new ReceiverServices(
+                        new Connector(vertx),
+                        () -> SampleNotifications.T0,
+                        FencingCheck.ALWAYS,
+                        alertId -> CompletableFuture.completedStage(List.copyOf(answers))));
     }
 
     private DeliveryResult deliver(int revision, ChangeKind change) throws Exception {
@@ -89,6 +93,17 @@ class SlackAppReceiverTest {
         assertThat(slack.replies())
                 .extracting(one -> one.getBoolean("reply_broadcast"))
                 .containsExactly(true, false, false);
+    }
+
+    @Test
+    void plainTextInCyrillicFitsAnUpdate() {
+        WordingSettings cyrillic = new WordingSettings(null, "Диск заполнен. ".repeat(200));
+        JsonObject message = SlackMessage.fallback(
+                SampleNotifications.notification("slack", "n1", 2, ChangeKind.ESCALATED),
+                SlackMessage.wording(new SlackSettings("slack", null, null, null, null, null, null, cyrillic)));
+
+        assertThat(message.getString("text")).endsWith("…");
+        assertThat(message.getString("text").getBytes(StandardCharsets.UTF_8)).hasSizeBetween(2_500, 4_000);
     }
 
     @Test

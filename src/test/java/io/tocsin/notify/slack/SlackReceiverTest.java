@@ -16,7 +16,7 @@ import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
-import io.tocsin.notify.FencingCheck;
+import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.notify.template.WordingSettings;
 import io.vertx.core.Vertx;
@@ -50,10 +50,8 @@ class SlackReceiverTest {
 
     private SlackReceiver receiver(Vertx vertx, String url) {
         return new SlackReceiver(
-                new Connector(vertx),
                 new SlackSettings("slack", Secret.of(url), "http://127.0.0.1:8626"),
-                () -> now,
-                FencingCheck.ALWAYS);
+                ReceiverServices.of(new Connector(vertx), () -> now));
     }
 
     @AfterEach
@@ -87,7 +85,7 @@ class SlackReceiverTest {
     void messageNamesAChannelOnlyIfOneIsConfigured(Vertx vertx) {
         fired();
         SlackSettings legacy = new SlackSettings("slack", Secret.of(slack.url()), null, null, "#db", null);
-        receiver = new SlackReceiver(new Connector(vertx), legacy, () -> now, FencingCheck.ALWAYS);
+        receiver = new SlackReceiver(legacy, ReceiverServices.of(new Connector(vertx), () -> now));
         fired();
         assertThat(slack.messages()).extracting(one -> one.getString("channel")).containsExactly(null, "#db");
     }
@@ -244,10 +242,8 @@ class SlackReceiverTest {
     void digestDistinguishesItsAlertsAndHasTheTextOfTheConfiguration(Vertx vertx) {
         WordingSettings wording = new WordingSettings(null, "<!channel> kubectl logs {{labels.pod}}");
         receiver = new SlackReceiver(
-                new Connector(vertx),
                 new SlackSettings("slack", Secret.of(slack.url()), null, null, null, null, null, wording),
-                () -> now,
-                FencingCheck.ALWAYS);
+                ReceiverServices.of(new Connector(vertx), () -> now));
         deliver(SampleNotifications.crashingPods().notifications());
         assertThat(blocks(0))
                 .contains(SampleNotifications.crashingPodTitles())
