@@ -34,3 +34,14 @@ cases:
       - {alert_type: kubernetes_volume_full, node: n1, severity: critical, not_told: null}
       - {alert_type: kubernetes_volume_full, node: n2, suppression: {kind: consequence}}
       - {alert_type: kubernetes_volume_full, node: n3, suppression: {kind: consequence}}
+- name: a silenced node does not hide the full volume of another
+  series:
+    kubernetes_volume_percent{node=n1, namespace=shop, persistentvolumeclaim=media}: 99x10
+    kubernetes_volume_percent{node=n2, namespace=shop, persistentvolumeclaim=media}: 99x10
+  timeline:
+  - {at: 0s, silence: {matchers: [node=n1], for: 1h}}
+  - at: 11m
+    expect:
+      alerts:
+      - {alert_type: kubernetes_volume_full, node: n1, suppression: {kind: silence}}
+      - {alert_type: kubernetes_volume_full, node: n2, severity: critical, not_told: null}

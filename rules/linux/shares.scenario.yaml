@@ -34,6 +34,16 @@ cases:
       alerts:
       - {alert_type: linux_share_full, message: "the share //nas/ann is 99 % full"}
       - {alert_type: linux_share_full, message: "the share //nas/scans is 99 % full"}
+- name: a share without an alert does not stand for one that is like it
+  scraped:
+    node_filesystem_size_bytes{node=web1, device=nas:/archive, fstype=nfs4, mountpoint=/archive}: 1000x30
+    node_filesystem_free_bytes{node=web1, device=nas:/archive, fstype=nfs4, mountpoint=/archive}: 152x30
+    node_filesystem_avail_bytes{node=web1, device=nas:/archive, fstype=nfs4, mountpoint=/archive}: 152x30
+    node_filesystem_size_bytes{node=web1, device=nas:/data, fstype=nfs4, mountpoint=/data}: 1000x30
+    node_filesystem_free_bytes{node=web1, device=nas:/data, fstype=nfs4, mountpoint=/data}: 145x30
+    node_filesystem_avail_bytes{node=web1, device=nas:/data, fstype=nfs4, mountpoint=/data}: 145x30
+  timeline:
+  - {at: 5m, expect: {alerts: [{alert_type: linux_share_full, message: "the share nas:/data is 85.5 % full"}]}}
 - name: a server with an exporter has the only alert, whether it is mounted by name or by address
   scraped:
     node_filesystem_size_bytes{node=nas, device=/dev/sdb, fstype=xfs, mountpoint=/export}: 1000x30

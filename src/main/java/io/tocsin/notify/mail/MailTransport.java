@@ -62,7 +62,7 @@ final class MailTransport {
      * of a mailbox. The codes are those of RFC 3463 and RFC 7505 for a sender, and Microsoft's for sending as somebody else.
      */
     private static final Pattern OF_SENDER = Pattern.compile(
-            "^\\d{3}[ -]5\\.(?:1\\.[78]|7\\.27|7\\.60)\\b|SendAsDenied|STOREDRV\\.Submission"
+            "^\\d{3}[ -]5\\.(?:1\\.[78]|7\\.27|7\\.60)\\b|SendAsDenied|Submission\\.Exception:(?:\\w*Quota|OutboundSpam)"
                     + "|sender (?:address rejected|rejected|verify failed)|\\bfrom address",
             Pattern.CASE_INSENSITIVE);
 
