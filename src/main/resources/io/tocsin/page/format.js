@@ -55,13 +55,18 @@ export function inLocalTime(text, now = serverNow()) {
   });
 }
 
-/** A number, with fewer decimals the greater it is. */
+/** A number, with fewer decimals the greater it is. Only zero is written as 0. */
 export function formatNumber(value) {
   if (value === null || value === undefined) return '–';
   if (typeof value !== 'number') return String(value);
   const size = Math.abs(value);
-  const digits = size >= 1000 ? 0 : size >= 100 ? 1 : size >= 1 ? 2 : 4;
-  return value.toLocaleString('en-GB', { maximumFractionDigits: digits });
+  if (size > 0 && size < 1e-6) return Number(value.toPrecision(4)).toExponential();
+  return value.toLocaleString('en-GB', size < 1 ? { maximumSignificantDigits: 4 } : { maximumFractionDigits: size >= 1000 ? 0 : size >= 100 ? 1 : 2 });
+}
+
+/** A share in whole per cent, rounded down: "99 %", "< 1 %". */
+export function formatPercent(percent) {
+  return percent > 0 && percent < 1 ? '< 1 %' : `${Math.floor(percent)} %`;
 }
 
 /** A whole number: "12,345". */

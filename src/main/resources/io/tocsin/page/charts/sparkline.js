@@ -18,7 +18,7 @@ export function sparkline(alert) {
   const { data } = seriesAround(alert);
   const series = data ? matchingSeries(alert, data.series) : null;
   const points = series?.points.filter(([, value]) => typeof value === 'number') ?? [];
-  return html`<div class="sparkline">${points.length < 2 ? nothing : drawing(points, limitsFor(alert, series), series.unit)}</div>`;
+  return html`<div class="sparkline">${points.length ? drawing(points, limitsFor(alert, series), series.unit) : nothing}</div>`;
 }
 
 function drawing(points, limits, unit) {

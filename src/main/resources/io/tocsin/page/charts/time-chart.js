@@ -106,7 +106,8 @@ class TimeChart extends HTMLElement {
         stroke: colour(`--line-${lineStyle(i).colour}`),
         dash: lineStyle(i).dash,
         width: line.strong ? 2.5 : 1.75,
-        points: { show: !!this.#data.gaps, size: 4 },
+        // a single reading draws no line, so the newest one has a dot
+        points: this.#data.gaps ? { show: true, size: 4 } : { show: false, size: 6, width: 3, filter: newestPoint },
         spanGaps: !this.#data.gaps,
         paths,
       }))],
@@ -148,6 +149,11 @@ class TimeChart extends HTMLElement {
     labels.forEach((label) => drawLabel(ctx, label, colour('--panel')));
     ctx.restore();
   }
+}
+
+function newestPoint(plot, line) {
+  const index = plot.data[line].findLastIndex((value) => value !== null);
+  return index < 0 ? null : [index];
 }
 
 function limitLabel({ limit, severity, set_by: row }) {

@@ -56,7 +56,7 @@ function leaf(value, name) {
   if (typeof value === 'object') return html`<span class="tree-note">empty</span>`;
   if (typeof value !== 'number') return html`<span class="tree-${typeof value}">${String(value)}</span>`;
   const isBytes = value >= MEBIBYTE && BYTE_FIELDS.test(name);
-  return html`<span class="tree-number">${value.toLocaleString('en-GB', { maximumFractionDigits: 6 })}</span>${
+  return html`<span class="tree-number">${value.toLocaleString('en-GB', { maximumSignificantDigits: 16 })}</span>${
     isBytes ? html` <span class="tree-note">${formatBytes(value)}</span>` : nothing}`;
 }
 

@@ -55,7 +55,7 @@ export function clusterCharts(cluster, node, percentile = 'p99', types = [''], o
     }
     return computed.get(data).charts;
   });
-  if (!charts.length) return optional ? nothing : html`<p class="muted panel pad">No readings in the last hour.</p>`;
+  if (!charts.length) return optional ? nothing : html`<p class="muted panel pad">No readings in the last hour. A new one takes a few seconds to appear.</p>`;
   const from = chartStart(Math.min(...charts.flatMap(({ lines }) => lines.map((line) => line.points[0][0]))));
   return html`<div class="charts">${charts.slice(0, MAX_CHARTS).map((each) => chart(each, from))}</div>
     ${charts.length > MAX_CHARTS ? html`<p class="small">${pluralize(charts.length - MAX_CHARTS, 'more chart')} ${node ? 'not shown' : 'not shown. Open a node to see its own'}.</p>` : nothing}`;

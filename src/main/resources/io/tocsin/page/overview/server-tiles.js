@@ -6,7 +6,7 @@
 import { html, nothing, svg } from '../lib/lit-html.js';
 import { toggleLabelTerm } from '../alert-list/alert-filter.js';
 import { byLabelName } from '../alert/alert-labels.js';
-import { formatCount, pluralize } from '../format.js';
+import { formatCount, formatPercent, pluralize } from '../format.js';
 import { byName } from '../nodes/inventory.js';
 import { usageLevel } from '../nodes/node-table.js';
 import { linkTo, route } from '../router.js';
@@ -141,7 +141,7 @@ function tile(server, roomy) {
   const troubled = hasProblem(server);
   const letters = [...server.name];
   const title = [server.node, server.state.text, programs, percent != null && `Fullest disk: ${diskText(server)}`].filter(Boolean).join('\n');
-  const figure = html`<span class="tile-disk ${usageLevel(percent)}"><bdi>${disk}</bdi> <span>${Math.floor(percent ?? 0)} %</span></span>`;
+  const figure = html`<span class="tile-disk ${usageLevel(percent)}"><bdi>${disk}</bdi> <span>${formatPercent(percent ?? 0)}</span></span>`;
   return html`<li><a class="tile ${itemClasses(server)}" data-item=${server.key} title=${title} href=${linkTo('node', server.node, { cluster: server.cluster })}>
     <span class="tile-name">${stateIcon(server)}<b><span>${letters.slice(0, -KEPT_END).join('')}</span><span>${letters.slice(-KEPT_END).join('')}</span></b></span>
     <span class="tile-facts"><bdi class="tile-text">${troubled || server.state.word === 'unknown' ? server.state.text : programs}</bdi>${percent == null || troubled || roomy ? nothing : figure}</span>
@@ -154,7 +154,7 @@ function tile(server, roomy) {
  */
 function meter(name, percent) {
   return html`<span class="tile-facts meter"><bdi class="tile-text">${name}</bdi>${bar(percent ?? 0)}
-    <span class="tile-disk ${usageLevel(percent)}"><span>${percent == null ? '–' : `${Math.floor(percent)} %`}</span></span></span>`;
+    <span class="tile-disk ${usageLevel(percent)}"><span>${percent == null ? '–' : formatPercent(percent)}</span></span></span>`;
 }
 
 /** @param {?number | undefined} percent */
@@ -168,7 +168,7 @@ function bar(percent) {
  * @param {Item} server
  */
 export function diskText({ usage: { disk, disk_percent: percent } }) {
-  return `${disk ?? ''} ${Math.floor(percent ?? 0)} %`.trim();
+  return `${disk ?? ''} ${formatPercent(percent ?? 0)}`.trim();
 }
 
 /**
