@@ -440,9 +440,16 @@ public final class Rules {
         return left;
     }
 
-    /** The part of its node that a reading is about, by its labels: {@code /var}; the other text if it has none. */
+    /**
+     * The part of its node that a reading is about, by its labels: {@code /var}; the other text if it has none. A disk is called by its
+     * mount or device, and its other labels follow: {@code /var (team=db)}.
+     */
     public static String part(Reading reading, String otherwise) {
         Map<String, String> labels = reading.head().seriesLabels();
+        if (reading instanceof ResourceUsage usage && usage.resourceType() == ResourceType.DISK) {
+            Map<String, String> others = new TreeMap<>(labels);
+            return DiskName.label(labels).map(others::remove).orElse(otherwise) + whichSeries(others, reading.node());
+        }
         return labels.isEmpty() ? otherwise : String.join(", ", new TreeMap<>(labels).values());
     }
 

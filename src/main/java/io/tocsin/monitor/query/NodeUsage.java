@@ -1,5 +1,6 @@
 package io.tocsin.monitor.query;
 
+import io.tocsin.model.DiskName;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Rules;
@@ -9,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * The highest present usage of each resource of one node, and the disk that will be full first. A reading past its ttl is left out, so
@@ -73,9 +73,8 @@ final class NodeUsage {
         return reading == null ? null : Math.rint(reading.usagePercent() * 100) / 100;
     }
 
-    /** The mount of a disk, or else the values of the labels that distinguish it; null if it has neither. */
+    /** Null without a disk, or if no label names it. */
     private static String nameOf(ResourceUsage disk) {
-        Map<String, String> labels = disk == null ? Map.of() : disk.head().seriesLabels();
-        return labels.isEmpty() ? null : labels.getOrDefault("mount", String.join(" ", new TreeMap<>(labels).values()));
+        return disk == null ? null : DiskName.of(disk.head().seriesLabels()).orElse(null);
     }
 }
