@@ -181,6 +181,14 @@ public interface Outbox {
         return CompletableFuture.completedStage(Optional.empty());
     }
 
+    /** An attempt to deliver a notification of an alert. */
+    record StoredAttempt(String receiver, String alertId, Notification.Attempt attempt) {}
+
+    /** Some attempts for each receiver, in any order, among which is that of its newest notification. Reads thousands of alerts. */
+    default CompletionStage<List<StoredAttempt>> lastAttempts() {
+        return CompletableFuture.completedStage(List.of());
+    }
+
     /** The number of notifications that wait for a receiver. Blocks. */
     long backlog(String receiver);
 

@@ -90,6 +90,15 @@ final class OutboxReader {
     private static final String OLDEST =
             "SELECT MIN(created_at) FROM notification WHERE receiver = ? AND state = 'pending' AND superseded_by IS NULL";
 
+    /** The newest notification of each receiver in each state. No index leads to them, so only the latest alerts are searched. */
+    private static final String LAST_TRIED = """
+            SELECT receiver, alert_id, attempts FROM (
+              SELECT n.receiver, n.alert_id, n.attempts,
+                ROW_NUMBER() OVER (PARTITION BY n.receiver, n.state ORDER BY n.created_at DESC, n.revision DESC) AS place
+              FROM notification n WHERE n.tried > 0 AND n.attempts IS NOT NULL AND n.alert_id IN (
+                SELECT id FROM alert WHERE fired_at IS NOT NULL ORDER BY fired_at DESC LIMIT 10000)) newest
+            WHERE place = 1""";
+
     private final LifeJson json = new LifeJson();
     private final Rows rows;
     private final Unreadable unreadable;
@@ -148,6 +157,21 @@ final class OutboxReader {
     /** See {@link Outbox#unclosed}. */
     List<Notification> unclosed(Handle handle, String receiver) {
         return ReadPool.list(handle, UNCLOSED, rows::notification, receiver, receiver);
+    }
+
+    /** See {@link Outbox#lastAttempts}. */
+    List<Outbox.StoredAttempt> lastAttempts(Handle handle) {
+        return ReadPool.list(handle, LAST_TRIED, this::attempts).stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<Outbox.StoredAttempt> attempts(ResultSet row) throws SQLException {
+        String receiver = row.getString(1);
+        String alertId = row.getString(2);
+        return json.attempts(row.getString(3)).stream()
+                .map(attempt -> new Outbox.StoredAttempt(receiver, alertId, attempt))
+                .toList();
     }
 
     /** Ids of alerts in as few lists as statements can read. */

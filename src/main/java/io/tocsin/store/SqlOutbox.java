@@ -422,6 +422,11 @@ final class SqlOutbox implements Outbox {
     }
 
     @Override
+    public CompletionStage<List<StoredAttempt>> lastAttempts() {
+        return reader.readAsync("reading the last deliveries", rows::lastAttempts);
+    }
+
+    @Override
     public List<Notification> unclosed(String receiver) {
         return reader.read("reading what is open at " + Text.clean(receiver), h -> rows.unclosed(h, receiver));
     }

@@ -25,14 +25,14 @@ final class DeliveryStatus {
             return;
         }
         DeliveryDecision first = attempts.get(0);
-        lastAnswer = result(first, first.attempt().detail())
-                .put("outcome", first.attempt().outcome());
+        lastAnswer = answer(first.notification().alertId(), first.attempt());
         List<DeliveryDecision> failed = attempts.stream()
                 .filter(one -> one.state() == NotificationState.FAILED)
                 .toList();
         if (!failed.isEmpty()) {
             givenUp = givenUp + failed.size();
-            lastGivenUp = result(failed.get(0), failed.get(0).detail());
+            DeliveryDecision one = failed.get(0);
+            lastGivenUp = result(one.notification().alertId(), one.attempt(), one.detail());
         }
     }
 
@@ -45,11 +45,15 @@ final class DeliveryStatus {
         }
     }
 
-    private static JsonObject result(DeliveryDecision decision, String text) {
-        Notification.Attempt attempt = decision.attempt();
+    /** An attempt as the last answer of a receiver. */
+    static JsonObject answer(String alertId, Notification.Attempt attempt) {
+        return result(alertId, attempt, attempt.detail()).put("outcome", attempt.outcome());
+    }
+
+    private static JsonObject result(String alertId, Notification.Attempt attempt, String text) {
         return new JsonObject()
                 .put("at", attempt.at().plusMillis(attempt.tookMs()).toString())
-                .put("alert_id", decision.notification().alertId())
+                .put("alert_id", alertId)
                 .put("text", text);
     }
 

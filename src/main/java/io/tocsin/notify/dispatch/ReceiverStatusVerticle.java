@@ -5,6 +5,8 @@ import io.tocsin.model.WayKind;
 import io.tocsin.notify.ReceiverHealth;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.StatusReport;
+import io.tocsin.store.Outbox;
+import io.tocsin.store.Outbox.StoredAttempt;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -19,13 +21,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * Answers how deliveries to each receiver go. The member that delivers to a receiver knows what
- * waits; the latest answer can be that of its predecessor. Members that do not answer in time are left out, and so are
+ * waits; the latest answer can be that of its predecessor, or a stored one. Members that do not answer in time are left out, and so are
  * the ways of people that were not used and do not fail. A contact method that is marked as failing is shown so, whatever its last answer.
  */
 public final class ReceiverStatusVerticle extends VerticleBase {
@@ -41,6 +46,11 @@ public final class ReceiverStatusVerticle extends VerticleBase {
     private final Map<String, JsonObject> disconnected = new HashMap<>();
 
     private Function<String, Optional<ReceiverHealth>> contactHealth = receiver -> Optional.empty();
+
+    private Supplier<CompletionStage<List<StoredAttempt>>> store = () -> CompletableFuture.completedStage(List.of());
+
+    /** By receiver, the last answer that the store had when it was read; null while it has to be read. */
+    private volatile Future<Map<String, JsonObject>> stored;
 
     /**
      * For one member.
@@ -71,6 +81,17 @@ public final class ReceiverStatusVerticle extends VerticleBase {
     public ReceiverStatusVerticle withContactHealth(Function<String, Optional<ReceiverHealth>> health) {
         contactHealth = health;
         return this;
+    }
+
+    /** Sets where the answers from before the start of the members are. Called before it is deployed. */
+    public ReceiverStatusVerticle withStore(Outbox outbox) {
+        store = outbox::lastAttempts;
+        return this;
+    }
+
+    /** Has the store read again, as a member that leaves takes its answers with it. Any thread. */
+    public void membersChanged() {
+        stored = null;
     }
 
     /** Answers for other receivers from now on. Any thread. */
@@ -113,13 +134,43 @@ public final class ReceiverStatusVerticle extends VerticleBase {
                         .onSuccess(reply -> answers.add(reply.body())));
             }
         }
+        Future<Map<String, JsonObject>> earlier = storedAnswers()
+                .timeout(TIMEOUT.getSendTimeout(), TimeUnit.MILLISECONDS)
+                .otherwise(Map.of());
         return Future.join(others)
-                .transform(any ->
-                        Future.succeededFuture(new JsonObject().put("receivers", merged(answers, contactHealth))));
+                .transform(any -> earlier)
+                .map(known -> new JsonObject().put("receivers", merged(answers, known, contactHealth)));
     }
 
-    /** @param answers of this member first, whose configuration gives the order */
-    static JsonArray merged(List<JsonArray> answers, Function<String, Optional<ReceiverHealth>> contactHealth) {
+    private Future<Map<String, JsonObject>> storedAnswers() {
+        Future<Map<String, JsonObject>> read = stored;
+        if (read == null || read.failed()) {
+            read = Future.fromCompletionStage(store.get(), context).map(ReceiverStatusVerticle::lastAnswers);
+            stored = read;
+        }
+        return read;
+    }
+
+    private static Map<String, JsonObject> lastAnswers(List<StoredAttempt> attempts) {
+        return attempts.stream()
+                .filter(one -> !one.attempt().outcome().equals("skipped"))
+                .sorted(Comparator.comparing(one -> one.attempt().at()))
+                .collect(Collectors.toMap(
+                        StoredAttempt::receiver,
+                        one -> DeliveryStatus.answer(one.alertId(), one.attempt()),
+                        (earlier, later) -> later));
+    }
+
+    /**
+     * One status for each receiver.
+     *
+     * @param answers of this member first, whose configuration gives the order
+     * @param stored by receiver, its last answer in the store
+     */
+    static JsonArray merged(
+            List<JsonArray> answers,
+            Map<String, JsonObject> stored,
+            Function<String, Optional<ReceiverHealth>> contactHealth) {
         JsonArray merged = new JsonArray();
         Map<String, List<JsonObject>> byName = answers.stream()
                 .flatMap(JsonArray::stream)
@@ -135,11 +186,17 @@ public final class ReceiverStatusVerticle extends VerticleBase {
             JsonObject shown = (delivering == null ? own.copy().putNull("member") : delivering.copy());
             shown.remove("delivers");
             JsonObject answer = latest(all, "last_answer");
-            answer = answer == null ? null : answer.copy();
+            JsonObject before = stored.get(own.getString("receiver"));
+            boolean restored =
+                    before != null && (answer == null || answer.getInstant("at").isBefore(before.getInstant("at")));
+            answer = restored ? before.copy() : answer == null ? null : answer.copy();
             // a call that nobody has taken says nothing for or against the contact method
-            boolean open = answer != null
+            boolean unanswered = answer != null
                     && answer.remove(DeliveryStatus.SERVICE_WORKS) != null
                     && WayKind.of(own.getString("receiver")).orElse(null) == WayKind.CALL;
+            // nor does a failure before a restart, which may have mended it
+            boolean open =
+                    unanswered || restored && !answer.getString("outcome").equals("sent");
             String problem = problem(
                     open ? null : answer,
                     contactHealth.apply(own.getString("receiver")).orElse(null));

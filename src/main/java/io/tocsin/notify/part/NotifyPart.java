@@ -155,7 +155,9 @@ public final class NotifyPart implements AppliancePart<NotifySettings> {
                         ownership.self(),
                         ownership::members,
                         calls.own().receivers())
-                .withContactHealth(health::ofContactMethod);
+                .withContactHealth(health::ofContactMethod)
+                .withStore(store.outbox());
+        ownership.onChange(status::membersChanged);
         tests = new TestMessageVerticle(
                         List.of(),
                         one -> running.create(one, unfencedServices()),

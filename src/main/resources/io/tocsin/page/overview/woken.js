@@ -118,5 +118,5 @@ function lastReached(receivers, person) {
   if (person?.reached_at) return { word: 'healthy', text: `Last reached ${ago(person.reached_at)}` };
   const sent = receivers.flatMap(({ last_answer: last }) => (last?.outcome === 'sent' ? [last.at] : [])).sort((a, b) => Date.parse(a) - Date.parse(b)).at(-1);
   if (person) return { word: 'unknown', text: sent ? `Last sent ${ago(sent)}, never confirmed` : 'Has confirmed no page yet' };
-  return sent ? { word: 'healthy', text: `Last delivered ${ago(sent)}` } : { word: 'unknown', text: 'No alert sent since Tocsin started' };
+  return sent ? { word: 'healthy', text: `Last delivered ${ago(sent)}` } : { word: 'unknown', text: 'No delivery is known' };
 }

@@ -4,7 +4,7 @@
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { canAdminister, post } from '../api.js';
-import { capitalize, formatDuration, formatTime, pluralize } from '../format.js';
+import { capitalize, formatDuration, formatTime, inLocalTime, pluralize } from '../format.js';
 import { iconLabel } from '../icons.js';
 import { cachedGet } from '../query-cache.js';
 import { requestRender } from '../render.js';
@@ -31,7 +31,7 @@ export function view() {
 
 function table(receivers) {
   return html`<div class="scroll" tabindex="0" role="region" aria-labelledby="receivers-title"><table class="responsive">
-    <thead><tr><th>Receiver</th><th>State</th><th class="right">Waiting</th><th>Last response</th><th>Given up</th><th></th></tr></thead>
+    <thead><tr><th>Receiver</th><th>State</th><th class="right">Waiting</th><th>Last response</th><th>Given up since the start</th><th></th></tr></thead>
     <tbody>${receivers.map(row)}</tbody></table></div>`;
 }
 
@@ -40,11 +40,11 @@ function hasSeveralMembers() {
 }
 
 function row(one) {
-  const [icon, state] = STATES[one.state] ?? STATES.unknown;
+  const [icon, state] = one.state === 'unknown' && one.last_answer ? ['warning', 'last try failed'] : STATES[one.state] ?? STATES.unknown;
   const age = one.oldest_at ? formatDuration(Math.max(0, serverNow() - Date.parse(one.oldest_at))) : null;
   return html`<tr><td class="title">${one.receiver}${one.type === one.receiver ? nothing : html` <span class="muted">${one.type}</span>`}
       ${one.member && hasSeveralMembers() ? html`<div class="small">sent by ${one.member}</div>` : nothing}</td>
-    <td>${iconLabel(icon, state)}${one.problem && one.problem !== one.last_answer?.text ? html`<div class="small">${one.problem}</div>` : nothing}</td>
+    <td>${iconLabel(icon, state)}${one.problem && one.problem !== one.last_answer?.text ? html`<div class="small">${inLocalTime(one.problem)}</div>` : nothing}</td>
     <td class="right" data-label="waiting">${one.waiting}${one.waiting && age ? html`<div class="small">for ${age}</div>` : nothing}</td>
     <td data-label="last response">${answer(one.last_answer)}</td>
     <td data-label="given up">${one.given_up ? html`${pluralize(one.given_up, 'notification')}<div class="small">${answer(one.last_given_up)}</div>
@@ -53,7 +53,7 @@ function row(one) {
 }
 
 function answer(last) {
-  return last ? html`<span class="muted">${formatTime(last.at, serverNow())}</span> ${last.text}` : '–';
+  return last ? html`<span class="muted">${formatTime(last.at, serverNow())}</span> ${inLocalTime(last.text)}` : '–';
 }
 
 function test(name) {

@@ -18,6 +18,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -82,7 +83,9 @@ class ReceiverStatusVerticleTest {
                 .put("waiting", 7)
                 .put("given_up", 1);
         JsonObject merged = ReceiverStatusVerticle.merged(
-                        List.of(new JsonArray().add(here), new JsonArray().add(there)), any -> Optional.empty())
+                        List.of(new JsonArray().add(here), new JsonArray().add(there)),
+                        Map.of(),
+                        any -> Optional.empty())
                 .getJsonObject(0);
         assertThat(merged.getString("member")).isEqualTo("b:1");
         assertThat(merged.getInteger("waiting")).isEqualTo(7);
@@ -91,7 +94,9 @@ class ReceiverStatusVerticleTest {
         assertThat(merged.getJsonObject("last_answer")).isEqualTo(answer);
         there.put("delivers", false);
         assertThat(ReceiverStatusVerticle.merged(
-                                List.of(new JsonArray().add(here), new JsonArray().add(there)), any -> Optional.empty())
+                                List.of(new JsonArray().add(here), new JsonArray().add(there)),
+                                Map.of(),
+                                any -> Optional.empty())
                         .getJsonObject(0)
                         .getValue("member"))
                 .isNull();
