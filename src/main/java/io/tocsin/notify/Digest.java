@@ -45,8 +45,8 @@ public record Digest(List<Notification> notifications, Instant at) {
     @Limit("alerts that a message about several names")
     public static final int NAMED = 20;
 
-    /** The text of the link or button that acknowledges its alerts. */
-    public static final String ACKNOWLEDGE = "Acknowledge all";
+    /** The text of the link or button that acknowledges its alerts, which need not be all those of a problem. */
+    public static final String ACKNOWLEDGE = "Acknowledge these";
 
     private static final int HEADLINE = 200;
     private static final int SHORTEST_SUMMARY = 20;

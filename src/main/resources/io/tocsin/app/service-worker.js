@@ -11,7 +11,7 @@ const ANSWER_TIMEOUT_MS = 15_000;
 const REPLACES_BY_TAG = /Chrome|Firefox/.test(navigator.userAgent);
 const BUTTONS = [{ action: 'ack', title: 'Acknowledge' }, { action: 'silence', title: 'Silence 2 h' }];
 const BUTTONS_BY_TAG = new Map([
-  ['digest', [{ action: 'ack', title: 'Acknowledge all' }]],
+  ['digest', [{ action: 'ack', title: 'Acknowledge these' }]],
   ['test_page', [{ action: 'ack', title: 'Confirm test' }]],
 ]);
 /** Names the cache and its entry with the subscription that the server knows, as push-devices.js does. */

@@ -117,9 +117,10 @@ class AnswerRoutesTest {
                 .path(new NamedAlerts("mail", api.now, Map.of(ID, Severity.CRITICAL)))
                 .orElseThrow();
 
-        assertPage(api.get(link), 200, "cannot reach all alerts", "Acknowledge all");
+        assertPage(api.get(link), 200, "cannot reach all alerts", "Acknowledge 1 critical alert");
         assertThat(api.commands).isEmpty();
-        assertPage(answer(link, "ack"), 503, "mail has acknowledged 1 alert.", "Try again", "Acknowledge all");
+        assertPage(
+                answer(link, "ack"), 503, "mail has acknowledged 1 alert.", "Try again", "value=\"ack\">Acknowledge");
         assertThat(answer(link, "ack", "Accept", "application/json")
                         .bodyAsJsonObject()
                         .getString("notice"))

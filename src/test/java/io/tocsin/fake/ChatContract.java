@@ -218,7 +218,7 @@ public enum ChatContract {
     /** Mentions, links with another text, and pictures. */
     private static void markdown(String text, List<String> wrong) {
         if (text.matches(
-                "(?s).*(@(all|here|everyone|channel)|<@|<!|(?<!Open in Tocsin|Acknowledge or silence|Acknowledge all|Silence or resolve|Runbook|\\\\)\\]\\(http|(?<!\\\\)`).*")) {
+                "(?s).*(@(all|here|everyone|channel)|<@|<!|(?<!Open in Tocsin|Acknowledge or silence|Acknowledge these|Silence or resolve|Runbook|\\\\)\\]\\(http|(?<!\\\\)`).*")) {
             wrong.add("markup of a value: " + text);
         }
     }

@@ -9,6 +9,7 @@ import io.tocsin.model.EffectsText;
 import io.tocsin.model.GroupLink;
 import io.tocsin.model.Headline;
 import io.tocsin.model.JobOutput;
+import io.tocsin.model.Outage;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Sha256;
@@ -30,11 +31,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The small page on which a person answers a notification: the alert, the output of a failed job, buttons, and the runbook. It
@@ -56,6 +64,8 @@ public final class AnswerPage {
 
     /** The most alerts in a list; further ones are counted. */
     private static final int LISTED = 100;
+
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
 
     private static final String DURATION_FORM = """
             <form class="duration" method="post" action="?"><input type="hidden" name="answer" value="ack">
@@ -149,7 +159,10 @@ public final class AnswerPage {
         }
         if (button) {
             page.html.append("<form method=\"post\" action=\"?\"><button class=\"ack\" name=\"answer\" value=\"ack\">"
-                    + Digest.ACKNOWLEDGE + "</button></form>\n");
+                    + acknowledgeText(waiting)
+                    + "</button></form>\n<p class=\"covers\">It covers only the alerts of this"
+                    + " message and its alert groups. Others of the same problem, such as warnings that were not sent to"
+                    + " you, stay unacknowledged.</p>\n");
         }
         List<DigestScope.Left> left = scope.left();
         page.list(
@@ -161,6 +174,17 @@ public final class AnswerPage {
         page.link("Open in Tocsin", "../#/now");
         page.html.append("</p>\n");
         return page.end();
+    }
+
+    /** Such as {@code Acknowledge 2 critical alerts and 1 warning}. */
+    private static String acknowledgeText(List<NotifiedAlert> waiting) {
+        Map<Severity, Integer> counts = new TreeMap<>(Comparator.reverseOrder());
+        waiting.forEach(alert -> counts.merge(alert.severity(), 1, Integer::sum));
+        return counts.isEmpty()
+                ? Digest.ACKNOWLEDGE
+                : counts.entrySet().stream()
+                        .map(count -> Digest.counted(count.getValue(), count.getKey()))
+                        .collect(Collectors.joining(" and ", "Acknowledge ", ""));
     }
 
     /**
@@ -301,6 +325,7 @@ public final class AnswerPage {
 
     /** What is too long to stand above the buttons. */
     private void rest(Alert alert) {
+        nodes(alert);
         if (alert.message().length() > FIRST_CHARACTERS) {
             html.append("<details><summary>The whole text</summary><p>" + timed(alert.message()) + "</p></details>\n");
         }
@@ -311,6 +336,27 @@ public final class AnswerPage {
                     preformatted(output.lines());
                     html.append("</details>\n");
                 });
+    }
+
+    /** All nodes of an alert about several, as the message of an outage names only three. */
+    private void nodes(Alert alert) {
+        Set<String> back = new HashSet<>(Outage.returnedOf(alert));
+        List<String> all = Stream.concat(alert.namedNodes().stream(), back.stream())
+                .distinct()
+                .sorted(Comparator.comparing(AnswerPage::withPaddedNumbers))
+                .toList();
+        if (alert.node() == null && all.size() > 1) {
+            html.append("<details><summary>All " + Digest.number(all.size()) + " nodes</summary><p>")
+                    .append(all.stream()
+                            .map(node -> Text.html(node) + (back.contains(node) ? " (is back)" : ""))
+                            .collect(Collectors.joining("<br>")))
+                    .append("</p></details>\n");
+        }
+    }
+
+    /** Sorts web-2 before web-10. */
+    private static String withPaddedNumbers(String name) {
+        return NUMBER.matcher(name).replaceAll(number -> "%10s".formatted(number.group()));
     }
 
     private void preformatted(List<String> lines) {

@@ -287,9 +287,9 @@ class NtfyButtonTest {
 
     private Message storm() {
         breakDisks(40);
-        eventually(() -> assertThat(ntfy.messages("ann").toString()).contains("Acknowledge all"));
+        eventually(() -> assertThat(ntfy.messages("ann").toString()).contains("Acknowledge these"));
         return ntfy.messages("ann").stream()
-                .filter(one -> one.button().getString("label").endsWith("all"))
+                .filter(one -> one.button().getString("label").equals("Acknowledge these"))
                 .findFirst()
                 .orElseThrow();
     }

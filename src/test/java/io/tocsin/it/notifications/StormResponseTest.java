@@ -143,9 +143,9 @@ class StormResponseTest {
 
     /** Waits for the message about several alerts, and returns the path to which its first action posts. */
     private String actionOfPhone() {
-        eventually(() -> assertThat(phone.received().toString()).contains("Acknowledge all"));
+        eventually(() -> assertThat(phone.received().toString()).contains("Acknowledge these"));
         JsonObject action = new JsonArray(phone.last().headers().get("Actions")).getJsonObject(0);
-        assertThat(action.getMap()).containsEntry("label", "Acknowledge all").containsEntry("body", "answer=ack");
+        assertThat(action.getMap()).containsEntry("label", "Acknowledge these").containsEntry("body", "answer=ack");
         return URI.create(action.getString("url")).getPath();
     }
 
@@ -330,7 +330,7 @@ class StormResponseTest {
         http.telemetry(reading("db-1", "db", "unhealthy"));
         eventually(() -> assertThat(slack.posts()).hasSize(2));
         assertThat(slack.posts().toString()).contains("301 alerts", "db-1");
-        SignedRequest click = slack.click("Acknowledge all", "U012ABC");
+        SignedRequest click = slack.click("Acknowledge these", "U012ABC");
         disks("late", 1, "unhealthy", "prod");
 
         http.callBack(click);

@@ -136,7 +136,7 @@ class PresetTest {
                     .contains("300 warnings fired")
                     .containsPattern("2[89]\\d more");
             assertThat(chat.last().body() + chat.last().headers().get("Actions"))
-                    .contains("Acknowledge all", LONGEST_PATH)
+                    .contains("Acknowledge these", LONGEST_PATH)
                     .doesNotContain("or silence", "or resolve");
         }
         refusedLayoutIsSentAsPlainText(receiver, chat);
