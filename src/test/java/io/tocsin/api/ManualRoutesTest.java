@@ -143,6 +143,17 @@ class ManualRoutesTest {
     }
 
     @Test
+    void questionAboutAlertsDuringADeploymentFindsSilencesFirst() throws Exception {
+        for (String words : List.of(
+                "how to stop alerts during a deployment",
+                "no alerts during deploy",
+                "suppress alerts while deploying",
+                "pause alerts for a deployment")) {
+            assertThat(values(search(words), "results", "page")).as(words).startsWith("guides/silence");
+        }
+    }
+
+    @Test
     void otherFormsBeginningsAndTypingErrorsFindTheSamePage() throws Exception {
         for (String words : List.of("Escalating", "escalations", "esca", "escelation")) {
             assertThat(values(search(words), "results", "page").subList(0, 3))
