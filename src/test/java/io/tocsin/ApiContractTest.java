@@ -287,7 +287,8 @@ class ApiContractTest {
                     assertDescribed(operation, 409, call("GET", path, null));
                     return;
                 }
-                assertDescribed(operation, 200, call("GET", concretePath(path), null));
+                String required = requiredQuery(described, "").replaceFirst("&", "?");
+                assertDescribed(operation, 200, call("GET", concretePath(path) + required, null));
                 // a call that describes 400 rejects unknown parameters; others ignore them, as Alertmanager does
                 boolean strict =
                         described.getJsonObject("responses").containsKey("400") && !path.startsWith("/api/v2/");
@@ -298,6 +299,16 @@ class ApiContractTest {
                 }
             }
         });
+    }
+
+    /** The examples of the parameters that an operation requires in its query, except one; each begins with {@code &}. */
+    private static String requiredQuery(JsonObject described, String except) {
+        return described.getJsonArray("parameters", new JsonArray()).stream()
+                .map(JsonObject.class::cast)
+                .filter(one -> "query".equals(one.getString("in")) && one.getBoolean("required", false))
+                .filter(one -> !one.getString("name").equals(except))
+                .map(one -> "&" + one.getString("name") + "=" + encoded(one.getString("example")))
+                .collect(Collectors.joining());
     }
 
     @Test
@@ -313,6 +324,7 @@ class ApiContractTest {
                             ? all.stream().map(String::valueOf).collect(Collectors.joining(","))
                             : example.toString();
                     String query = "?" + parameter.getString("name") + "=" + encoded(text);
+                    query += requiredQuery(described, parameter.getString("name"));
                     // other tests have sent readings of a node with this name in another cluster
                     query += parameter.getString("name").equals("node") && !path.contains("{cluster}")
                             ? "&cluster=main"
@@ -479,6 +491,9 @@ class ApiContractTest {
         assertDescribed(end, 200, call("DELETE", path + "?ended_by=ann", null));
         assertDescribed(end, 404, call("DELETE", path + "?ended_by=ann", null));
         examples(add, "/api/v1/oncall/absences");
+        String preview = "/api/v1/oncall/absence-preview";
+        assertDescribed("GET " + preview, 200, call("GET", preview + "?person=bob&until=" + day, null));
+        assertDescribed("GET " + preview, 400, call("GET", preview + "?until=" + day, null));
     }
 
     @ParameterizedTest

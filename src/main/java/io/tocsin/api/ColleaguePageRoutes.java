@@ -25,6 +25,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Pages a rota or a person for a colleague, and says what has become of such a page. */
@@ -124,6 +125,17 @@ final class ColleaguePageRoutes {
         return new JsonObject()
                 .put("receiver", first.receiver())
                 .put("state", sent ? "sent" : failing ? "failing" : "waiting")
-                .put("error", failing ? error : null);
+                .put("error", failing ? error : null)
+                .put("next_attempt_at", sent ? null : nextAttempt(ofReceiver));
+    }
+
+    /** Null if all are given up. Those of one receiver are sent in their order. */
+    private static String nextAttempt(List<Notification> ofReceiver) {
+        return ofReceiver.stream()
+                .filter(one -> one.state() == NotificationState.PENDING)
+                .findFirst()
+                .map(one -> Objects.requireNonNullElse(one.nextAttemptAt(), one.createdAt())
+                        .toString())
+                .orElse(null);
     }
 }

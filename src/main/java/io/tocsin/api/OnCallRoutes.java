@@ -65,6 +65,8 @@ final class OnCallRoutes {
                         .parameters("ended_by")
                         .checksScope()
                         .audited("undo_swap"),
+                HttpRoute.get("/api/v1/oncall/absence-preview", Access.VIEWER, this::previewAbsence)
+                        .parameters("person", "from", "until"),
                 HttpRoute.post("/api/v1/oncall/absences", Access.RESPONDER, this::addAbsence)
                         .checksScope()
                         .audited("add_absence"),
@@ -156,6 +158,24 @@ final class OnCallRoutes {
                 ctx,
                 onCall.addAbsence(request, caller.scope())
                         .onSuccess(added -> caller.auditDetails(added.getString("id"), shift(added))));
+    }
+
+    private void previewAbsence(RoutingContext ctx) {
+        RequestParameters parameters = RequestParameters.of(ctx);
+        String person = parameters.text("person");
+        if (person == null) {
+            throw HttpFault.invalid("person: is missing; write who would be away");
+        }
+        JsonObject request = JsonObject.of(
+                "person",
+                person,
+                "created_by",
+                person,
+                "from",
+                parameters.text("from"),
+                "until",
+                parameters.text("until"));
+        Responses.send(ctx, onCall.previewAbsence(request));
     }
 
     private void endAbsence(RoutingContext ctx) {

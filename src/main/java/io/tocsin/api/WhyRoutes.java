@@ -89,7 +89,7 @@ final class WhyRoutes {
                 HttpRoute.get("/api/v1/alerts/:id/group", Access.VIEWER, this::group),
                 HttpRoute.get("/api/v1/recipients", Access.VIEWER, this::recipients),
                 HttpRoute.get("/api/v1/rules/:rule/why-not", Access.VIEWER, this::whyNot)
-                        .parameters("node", "cluster", "at"),
+                        .parameters("node", "cluster", "at", "time_zone"),
                 HttpRoute.get("/api/v1/alerts/:id/readings", Access.VIEWER, this::readings)
                         .parameters("before"),
                 HttpRoute.get("/api/v1/clusters/:cluster/excerpt", Access.VIEWER, this::excerpt)
@@ -117,7 +117,7 @@ final class WhyRoutes {
                 ctx,
                 at == null
                         ? queries.ask(Query.whyNot(rule, node, cluster)).compose(this::addNotesOnTotals)
-                        : replays.whyNot(rule, node, cluster, at));
+                        : replays.whyNot(rule, node, cluster, at, parameters.zone("time_zone")));
     }
 
     /** One cluster has answered, so only a search of all can tell that a total has series elsewhere. The answer stands without it. */

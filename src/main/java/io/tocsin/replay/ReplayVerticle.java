@@ -135,20 +135,22 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
     }
 
     @Override
-    public Future<JsonObject> whyNot(String rule, String node, String cluster, String at) {
-        Instant instant = PastTime.parse(at, member.clock.instant(), member.zone.get());
+    public Future<JsonObject> whyNot(String rule, String node, String cluster, String at, ZoneId wanted) {
+        ZoneId zone = wanted == null ? member.zone.get() : wanted;
+        Instant instant = PastTime.parse(at, member.clock.instant(), zone);
         Future<String> named = cluster != null
                 ? Future.succeededFuture(cluster)
                 : member.ports.queries().caller().ask(Query.clusterOf(node));
         return named.compose(name -> {
             JsonObject request = JsonObject.of(
                     "what", "why-not", "rule", rule, "node", node, "cluster", name, "at", instant.toString());
-            return askAll(request, MEMBER_LIMIT).compose(answers -> chosen(answers, name, instant));
+            return askAll(request.put("time_zone", zone.getId()), MEMBER_LIMIT)
+                    .compose(answers -> chosen(answers, name, instant, zone));
         });
     }
 
     /** A member that was suspended may have recorded a cluster that it had lost, so the highest epoch counts. */
-    private Future<JsonObject> chosen(Map<String, Future<Object>> answers, String cluster, Instant at) {
+    private Future<JsonObject> chosen(Map<String, Future<Object>> answers, String cluster, Instant at, ZoneId zone) {
         Optional<String> best = answers.keySet().stream()
                 .filter(name -> answers.get(name).result() instanceof JsonObject json && json.containsKey("answer"))
                 .max(Comparator.comparing(
@@ -174,7 +176,7 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
                 .compose(others -> Refusals.failed(
                         Failure.NOT_FOUND,
                         "cluster " + Text.clean(Text.cut(cluster, 80)) + " is not recorded at "
-                                + PastTime.text(at, member.zone.get()) + ": " + reasons + others));
+                                + PastTime.text(at, zone) + ": " + reasons + others));
     }
 
     /** The end of a sentence that names the members which have not answered; empty if all have. */
@@ -352,14 +354,15 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
                 request.getString("node"),
                 request.getString("cluster"),
                 Instant.parse(request.getString("at")));
-        return thread.submit(checkTime -> whyNot(question, PastWhyNot.Limits.ofHeap(checkTime, heap)));
+        ZoneId zone = ZoneId.of(request.getString("time_zone", member.zone.get().getId()));
+        return thread.submit(checkTime -> whyNot(question, zone, PastWhyNot.Limits.ofHeap(checkTime, heap)));
     }
 
     /** A reload closes the rules that were in force, so a replay that it has overtaken is repeated. */
-    private JsonObject whyNot(PastWhyNot.Question question, PastWhyNot.Limits limits) throws IOException {
+    private JsonObject whyNot(PastWhyNot.Question question, ZoneId zone, PastWhyNot.Limits limits) throws IOException {
         while (true) {
             RuleSet rules = member.rules.get();
-            JsonObject answer = PastWhyNot.ask(question, recording, rules, member.zone.get(), limits);
+            JsonObject answer = PastWhyNot.ask(question, recording, rules, zone, limits);
             if (member.rules.get() == rules) {
                 return answer;
             }

@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.time.ZoneId;
 
 /** Answers questions about the past from the recordings of all members. */
 public interface Replays {
@@ -28,8 +29,9 @@ public interface Replays {
      * @param node null for any
      * @param cluster null for the only one, else the one that has the node at present, else the default one
      * @param at such as {@code yesterday 03:10}; see {@link PastTime}
+     * @param zone that of this time and of those in the answer; null for the key {@code time_zone}
      */
-    Future<JsonObject> whyNot(String rule, String node, String cluster, String at);
+    Future<JsonObject> whyNot(String rule, String node, String cluster, String at, ZoneId zone);
 
     /**
      * The readings behind an alert, as the JSON of an {@link io.tocsin.record.Excerpt}. What is not recorded is a gap, and no failure.

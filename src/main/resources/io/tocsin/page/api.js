@@ -6,6 +6,7 @@ import { renderWith, requestRender } from './render.js';
 import { syncServerClock } from './server-clock.js';
 
 const TIMEOUT_MS = 20_000;
+const LOGGED_IN_KEY = 'tocsin.loggedIn';
 
 /** A request that failed or was rejected. */
 class ApiError extends Error {
@@ -50,6 +51,23 @@ export function loginRequired() {
   return session !== null && session.accounts && !session.user;
 }
 
+/** Whether somebody has logged in in this tab and has not logged out, so that the log-in form returns only because the session has ended. */
+export function wasLoggedIn() {
+  try {
+    return sessionStorage.getItem(LOGGED_IN_KEY) === 'true';
+  } catch {
+    return false;
+  }
+}
+
+function rememberLogIn(loggedIn) {
+  try {
+    sessionStorage.setItem(LOGGED_IN_KEY, loggedIn);
+  } catch {
+    // without storage the form gives no reason
+  }
+}
+
 /** Loads the session. A server without accounts gives everyone the admin role. */
 export async function loadSession() {
   try {
@@ -57,6 +75,7 @@ export async function loadSession() {
     if (lastUser && loaded.user && loaded.user !== lastUser) await startAfresh();
     lastUser ??= loaded.user;
     session = loaded;
+    if (session.user) rememberLogIn(true);
     if (session.matchers) scope = await import('./account-scope.js').catch(() => null);
   } catch (e) {
     if (e.status === 404) {
@@ -98,6 +117,7 @@ export async function logOut() {
     // a session that had already ended is no failure
     if (error.status !== 401) throw error;
   });
+  rememberLogIn(false);
   await startAfresh();
 }
 

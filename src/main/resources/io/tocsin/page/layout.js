@@ -3,7 +3,7 @@
  * @module
  */
 import { html, nothing } from './lib/lit-html.js';
-import { logOut, session } from './api.js';
+import { canRespond, logOut, session } from './api.js';
 import { capitalize, formatDuration, formatTime } from './format.js';
 import { icon, LOGO } from './icons.js';
 import { live, reconnectNow } from './live-state.js';
@@ -51,7 +51,7 @@ const version = document.querySelector('meta[name="tocsin-version"]')?.content ?
 
 /** The whole page around a view. */
 export function layout(view) {
-  return html`${header()}${banner()}${stillLoggedIn()}<main id="main" tabindex="-1">${view}</main>
+  return html`${header()}${banner()}${stillLoggedIn()}<main id="main" tabindex="-1">${readOnlyNote()}${view}</main>
     <footer class="footer"><span>Tocsin ${version} · Time zone: ${Intl.DateTimeFormat().resolvedOptions().timeZone}</span>
       <time datetime=${new Date(serverNow()).toISOString()}>${new Date(serverNow()).toLocaleTimeString('en-GB')}</time></footer>`;
 }
@@ -130,6 +130,11 @@ function stillLoggedIn() {
   return failedLogOut && failedLogOut.csrf === session?.csrf ? html`<div class="banner" role="alert">${icon('unhealthy')}
     <p><b>You are still logged in.</b> ${capitalize(failedLogOut.message)}.</p>
     <button class="button" @click=${endSession}>Log out</button></div>` : nothing;
+}
+
+/** Says why a viewer finds no buttons. */
+function readOnlyNote() {
+  return session && !canRespond() ? html`<p class="small read-only"><b>Read-only.</b> To respond or to silence, you need the role responder.</p>` : nothing;
 }
 
 function skipToContent(event) {

@@ -2,8 +2,8 @@
  * The login form, shown instead of any view until the user is logged in.
  * @module
  */
-import { html } from './lib/lit-html.js';
-import { logIn } from './api.js';
+import { html, nothing } from './lib/lit-html.js';
+import { logIn, wasLoggedIn } from './api.js';
 import { capitalize } from './format.js';
 import { LOGO } from './icons.js';
 import { cachedGet } from './query-cache.js';
@@ -19,6 +19,7 @@ let error = '';
 export function loginForm() {
   return html`<main id="main" class="login"><form class="panel" @submit=${submit}>
     <h1>${LOGO}Tocsin</h1>
+    ${wasLoggedIn() ? html`<p role="status">Your session has ended. Log in again, and ask an admin if that no longer works.</p>` : nothing}
     ${waysToLogIn()}
   </form></main>`;
 }

@@ -19,7 +19,7 @@ const IN_USE_MS = 1_500;
 
 /**
  * @typedef {{data: any, error: Error|null, fetchedAt: number, updatedAt: number, usedAt: number, loading: boolean, invalid: boolean,
- *   background?: boolean}} Entry
+ *   background?: boolean, overdue?: boolean}} Entry
  * @type {Map<string, Entry>}
  */
 const entries = new Map();
@@ -44,8 +44,20 @@ export function cachedGet(path, maxAge = 15_000) {
   entry.background = maxRunning < MAX_CONCURRENT;
   // a server without this endpoint is not asked every few seconds
   const age = entry.error?.status === 404 ? Math.max(maxAge, RETRY_NOT_FOUND_MS) : entry.error ? Math.min(maxAge, RETRY_MS) : maxAge;
+  entry.overdue = now - entry.fetchedAt > age + IN_USE_MS;
   if (running < maxRunning && !entry.loading && (entry.invalid || now - entry.fetchedAt > age)) fetchEntry(path, entry);
   return entry;
+}
+
+/**
+ * The text for a list that is empty. That is only known from current responses, and not from those of an earlier visit to the view.
+ * @template T
+ * @param {T} text such as "No nodes yet."
+ * @param {...{data: any, overdue?: boolean}} responses those that the list is made of
+ */
+export function noneText(text, ...responses) {
+  if (responses.some(({ overdue }) => overdue)) return 'Loading…';
+  return responses.every(({ data }) => data && !data.unavailable_clusters?.length) ? text : 'This is not known at present.';
 }
 
 /**

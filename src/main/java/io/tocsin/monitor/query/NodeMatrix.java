@@ -3,6 +3,7 @@ package io.tocsin.monitor.query;
 import io.tocsin.evaluate.DependencyFacts;
 import io.tocsin.evaluate.FactLookup;
 import io.tocsin.membership.Membership;
+import io.tocsin.model.Alert;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.HealthCheck;
@@ -48,6 +49,9 @@ final class NodeMatrix {
         /** Of its failing checks, the first by name. */
         private HealthCheck failing;
 
+        /** Whether nothing but the open alerts of another system name it. */
+        private boolean onlyAlerts;
+
         private final NodeUsage usage = new NodeUsage();
         private final TreeMap<String, ComponentHealth> components = new TreeMap<>();
     }
@@ -83,6 +87,7 @@ final class NodeMatrix {
         }
         FactLookup facts = monitor.session().lookup();
         facts.eachRead(reading -> matrix.add(reading, facts));
+        monitor.registry().openLives().forEach(life -> matrix.add(life.alert()));
         JsonArray nodes = new JsonArray();
         new TreeMap<>(matrix.nodes).forEach((name, node) -> {
             if (only == null || only.equals(name)) {
@@ -159,6 +164,13 @@ final class NodeMatrix {
         }
     }
 
+    private void add(Alert alert) {
+        boolean posted = alert.symptom().sent() != null || alert.symptom().annotations() != null;
+        if (posted && alert.node() != null && !nodes.containsKey(alert.node())) {
+            node(alert.node()).onlyAlerts = true;
+        }
+    }
+
     private JsonObject json(String name, Node node) {
         JsonArray components = new JsonArray();
         node.components.forEach((component, reading) -> components.add(new JsonObject()
@@ -178,6 +190,9 @@ final class NodeMatrix {
                         node.source == null ? null : node.source.lastSeen().toString())
                 .put("usage", node.usage.json())
                 .put("components", components);
+        if (node.onlyAlerts) {
+            json.put("only_alerts", true);
+        }
         if (node.usage.isStale()) {
             json.put("stale_usage", true);
         }

@@ -28,6 +28,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Checks, stores and describes absences. They are one shared document, so a change is in force on all members when it returns. */
 final class Absences {
@@ -105,9 +106,14 @@ final class Absences {
                     }
                 })
                 .compose(all -> all.contains(absence)
-                        ? context.executeBlocking(() -> withEffects(absence))
+                        ? preview(absence).map(OnCallJson.write(absence)::mergeIn)
                         : Refusals.failed(
                                 Failure.CONFLICT, "there are " + MAX_ABSENCES + " absences already; end some"));
+    }
+
+    /** Who would get the shifts of an absence, and the gaps that it would leave. Stores nothing. */
+    Future<JsonObject> preview(Absence absence) {
+        return context.executeBlocking(() -> effects(absence));
     }
 
     /** Ends the absence whose id begins with a text, and returns it. */
@@ -165,12 +171,14 @@ final class Absences {
     }
 
     /** Computes up to a year of shifts. */
-    private JsonObject withEffects(Absence absence) {
-        Recipients with = onCall.get();
-        List<Absence> others = new ArrayList<>(with.timeOff().absences());
-        others.remove(absence);
-        Recipients without =
-                new Recipients(with.receivers(), with.settings(), with.takeovers(), with.failingContacts(), others);
+    private JsonObject effects(Absence absence) {
+        Recipients known = onCall.get();
+        List<Absence> others = known.timeOff().absences().stream()
+                .filter(one -> !one.equals(absence))
+                .toList();
+        Recipients without = withAbsences(known, others);
+        Recipients with = withAbsences(
+                known, Stream.concat(others.stream(), Stream.of(absence)).toList());
         JsonArray covers = new JsonArray();
         JsonArray gaps = new JsonArray();
         with.schedules().forEach((rota, schedule) -> {
@@ -183,10 +191,15 @@ final class Absences {
                 }
             }
         });
-        return OnCallJson.write(absence)
+        return new JsonObject()
                 .put("covers", covers)
                 .put("gaps", gaps)
                 .put("row_gaps", new RowGaps(rows.get(), with).of(List.of(absence), absence.from()));
+    }
+
+    private static Recipients withAbsences(Recipients known, List<Absence> absences) {
+        return new Recipients(
+                known.receivers(), known.settings(), known.takeovers(), known.failingContacts(), absences);
     }
 
     private static JsonObject encode(String rota, Shift shift) {

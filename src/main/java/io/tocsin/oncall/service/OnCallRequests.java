@@ -43,6 +43,9 @@ public interface OnCallRequests {
      */
     Future<JsonObject> addAbsence(JsonObject request, AccountScope scope);
 
+    /** Only {@code covers}, {@code gaps} and {@code row_gaps} of the same request, without entering the absence. */
+    Future<JsonObject> previewAbsence(JsonObject request);
+
     /** Ends an absence now, or cancels one that has not begun. */
     Future<JsonObject> endAbsence(String id, AccountScope scope);
 

@@ -330,6 +330,11 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     }
 
     @Override
+    public Future<JsonObject> previewAbsence(JsonObject request) {
+        return absences.preview(absences.read(request, times()));
+    }
+
+    @Override
     public Future<JsonObject> endAbsence(String id, AccountScope scope) {
         return shared.refresh().compose(fresh -> absences.end(id, clock.get(), person -> allowedPerson(person, scope)));
     }

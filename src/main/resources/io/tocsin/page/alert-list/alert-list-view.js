@@ -199,13 +199,15 @@ function severityTiles(counts, { severities }) {
     const others = severities.filter((each) => each !== severity);
     updateQuery({ severity: (others.length === severities.length ? [...others, severity] : others).join(',') });
   };
+  // the severities are loaded one after the other
+  const isKnown = (severity) => live.complete || counts[severity] > 0;
   return html`<div class="severity-tiles" role="group" aria-label="Open problems by severity">
     ${SEVERITIES.map((severity) => html`
       <button class="severity-tile ${counts[`${severity} unhandled`] ? toneClass(severity) : 'none'}" aria-pressed=${severities.includes(severity)}
         @click=${() => toggleSeverity(severity)}>
-        <b>${live.ready ? formatCount(counts[severity]) : '–'}</b>
+        <b>${isKnown(severity) ? formatCount(counts[severity]) : '–'}</b>
         <span><span class="icon-label">${icon(severity)}<span>${capitalize(severity)}</span></span>
-          <span class="small">${live.ready ? `${formatCount(counts[`${severity} unhandled`])} unhandled` : '\u00a0'}</span></span>
+          <span class="small">${isKnown(severity) ? `${formatCount(counts[`${severity} unhandled`])} unhandled` : '\u00a0'}</span></span>
       </button>`)}
     <p class="totals">${live.ready ? html`<span>${formatCount(counts.firing)} firing, ${formatCount(counts.acknowledged)} acknowledged</span>
       ${consequences ? html`<span>${pluralize(consequences, 'consequence')}</span>` : nothing}
@@ -236,7 +238,7 @@ function toolbar(filter, counts) {
 }
 
 function emptyState(filter, counts) {
-  if (!live.ready) {
+  if (!live.complete && (!live.ready || !live.error)) {
     return live.error
       ? html`<div class="empty"><h3>Alerts could not be loaded</h3><p>${capitalize(live.error)}. Retrying automatically.</p></div>`
       : html`<div class="empty" aria-busy="true"><p>Loading…</p></div>`;
@@ -289,5 +291,5 @@ export function title() {
   if (live.error) return 'Alerts not loaded';
   const open = counts.firing + counts.acknowledged;
   if (open) return `${open} open, none unhandled`;
-  return live.ready ? 'No open alerts' : 'Loading';
+  return live.complete ? 'No open alerts' : 'Loading';
 }

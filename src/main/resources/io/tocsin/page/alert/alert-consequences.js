@@ -13,8 +13,11 @@ import { linkTo } from '../router.js';
 
 const REFRESH_MS = 60_000;
 const SHOWN = 20;
+const MOST = 500;
 /** A consequence may fire before its cause does. */
 const LEAD_MS = 3_600_000;
+/** The order of names, in which web-2 comes before web-10. */
+const byName = new Intl.Collator('en', { numeric: true }).compare;
 
 /**
  * The alerts of which this one is or was the cause, also through another; the open ones first.
@@ -31,11 +34,26 @@ export function consequencesOf(alert) {
   const grouped = (problem?.consequences ?? []).filter(({ id }) => live.alerts.get(id)?.incident?.led_by === alert.id);
   const openIds = new Set([...open, ...grouped].map(({ id }) => id));
   const listed = [
-    ...open.map((each) => ({ id: each.id, text: rowText(each).text, node: rowText(each).nodeEnd ? null : each.node, from: startedAt(each), until: null })),
+    ...alikeByNode(open).map((each) => ({ id: each.id, text: rowText(each).text, node: rowText(each).nodeEnd ? null : each.node, from: startedAt(each), until: null })),
     ...(problem?.consequences ?? []).filter(({ id }) => !openIds.has(id)).map(({ id, title, fired_at: from, resolved_at: until }) => (
       { id, text: inLocalTime(title, Date.parse(from) + 60_000), node: null, from, until: until ?? live.resolved.get(id)?.resolved_at ?? null })),
   ];
   return { listed, more: Math.max(0, (problem?.consequence_count ?? 0) - listed.length - grouped.length), complete: !path || Boolean(data) };
+}
+
+/** Keeps the order of the types and severities, and sorts the alerts of each by their nodes. */
+function alikeByNode(alerts) {
+  const kind = ({ alert_type: type, severity }) => `${type} ${severity}`;
+  const kinds = [...new Set(alerts.map(kind))];
+  return [...alerts].sort((a, b) => kinds.indexOf(kind(a)) - kinds.indexOf(kind(b)) || byName(a.node ?? '', b.node ?? ''));
+}
+
+/** The panel with all nodes that an alert about several names, such as the servers of an outage; nothing for any other alert. */
+export function nodesPanel({ cluster, node, context }) {
+  const [affected, back] = [context?.nodes, context?.returned].map((names) => new Set(!node && Array.isArray(names) ? names.map(String) : []));
+  const all = [...new Set([...affected, ...back])].sort(byName);
+  return all.length > 1 ? html`<section class="panel pad" aria-labelledby="nodes-title"><h2 id="nodes-title">Nodes <span class="small">${formatCount(all.length)}</span></h2>
+    ${folded(all.map((name) => html`<li><a href=${linkTo('node', name, { cluster })}><bdi>${name}</bdi></a> <span class="small">${back.has(name) ? 'is back' : ''}</span></li>`))}</section>` : nothing;
 }
 
 function problemsPath({ cluster, node, alert_type: type, fired_at: from, resolved_at: until }) {
@@ -58,8 +76,14 @@ export function consequencesPanel({ listed, more }) {
 }
 
 function links(listed, count) {
-  const shown = listed.slice(0, SHOWN);
-  return html`<ul class="consequences">${shown.map(({ id, text, node, until }) => html`
-      <li><a href=${linkTo('alert', id)}>${text}</a> <bdi class="small">${until ? 'ended' : node}</bdi></li>`)}
-      ${count > shown.length ? html`<li class="small">and ${formatCount(count - shown.length)} more</li>` : nothing}</ul>`;
+  return folded(listed.map(({ id, text, node, until }) => html`
+    <li><a href=${linkTo('alert', id)}>${text}</a> <bdi class="small">${until ? 'ended' : node}</bdi></li>`), count);
+}
+
+/** A list whose first items are shown, and whose others are one tap away. `count` includes those that are not known. */
+function folded(items, count = items.length) {
+  const list = (some, more) => html`<ul class="consequences">${some}${more > 0 ? html`<li class="small">and ${formatCount(more)} more</li>` : nothing}</ul>`;
+  if (items.length <= SHOWN) return list(items, count - items.length);
+  const rest = items.slice(SHOWN, MOST);
+  return html`${list(items.slice(0, SHOWN), 0)}<details><summary class="small">and ${formatCount(count - SHOWN)} more</summary>${list(rest, count - SHOWN - rest.length)}</details>`;
 }

@@ -98,6 +98,7 @@ export function whoKnows(alert, notifications) {
   const heldBack = receivers.size ? further : 'Not notified';
   const next = nextText(alert);
   return html`<ul class="deliveries who-knows">
+    ${alert.state === 'firing' && reachesNobody([...receivers.values()]) ? line('failed', html`<b>It has reached nobody so far</b>`) : nothing}
     ${[alert, ...alert.incident?.team_acks ?? []].filter((ack) => ack.acknowledged_by).map((ack) => line('acknowledged', html`<b>${
     ack.acknowledged_by}</b> has acknowledged it${forTeam(ack)}${time(ack.acknowledged_at)}
       ${ack.ack_message ? html`<br>${ack.ack_message}` : nothing}`))}
@@ -106,6 +107,12 @@ export function whoKnows(alert, notifications) {
     ${suppressed ? line('skipped', html`${heldBack}: ${hasCause(alert) ? html`<a href=${linkTo('alert', alert.suppression.id)}>${suppressed}</a>` : suppressed}`)
     : receivers.size ? nothing : line('skipped', 'No receiver was notified')}
     ${next ? line('pending', next) : nothing}</ul>`;
+}
+
+/** Whether a delivery has failed and none has succeeded. The log is nobody. */
+function reachesNobody(notifications) {
+  const tried = notifications.filter(({ receiver, state, attempts }) => receiver !== 'log' && state !== 'skipped' && attempts.length);
+  return tried.length > 0 && tried.every((each) => shownState(each) !== 'sent');
 }
 
 function forTeam({ acknowledged_for: names, ack_expires_at: end }) {

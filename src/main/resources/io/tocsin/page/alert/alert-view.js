@@ -5,10 +5,10 @@
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { ackDurations, acknowledge, actionState, addAsNote, canAcknowledge, canResolve, handsOff, notes, resolve } from './alert-actions.js';
-import { consequencesOf, consequencesPanel } from './alert-consequences.js';
+import { consequencesOf, consequencesPanel, nodesPanel } from './alert-consequences.js';
 import { escalateButton } from './alert-escalation.js';
 import { hasCause, isSilenced, startedAt } from '../alert-list/alert-filter.js';
-import { mayChange } from '../api.js';
+import { canRespond, mayChange } from '../api.js';
 import { coverage, coveredNotice, followersPanel, groupProperties } from './alert-group.js';
 import { handBackButtons } from './alert-hand-back.js';
 import { chipsOf, labelLink } from './alert-labels.js';
@@ -57,7 +57,8 @@ export function view() {
   const { alert, error } = currentAlert();
   if (!alert) {
     return html`<div class="empty"><h1>${error?.status === 404 ? 'Alert not found' : error ? 'Alert could not be loaded' : 'Loading…'}</h1>
-      <p>${capitalize(error?.message ?? '')}</p><p><a href="#/now">All open alerts</a></p></div>`;
+      <p>${error ? loadingText({ error }, 'The link may be incomplete, or the alert is so old that it is no longer kept.') : ''}</p>
+      <p><a href="#/history">Look in the history</a> or at the <a href="#/now">open alerts</a>.</p></div>`;
   }
   const why = cachedGet(apiPath(alert.id, '/why'), REFRESH_MS);
   const consequences = consequencesOf(alert);
@@ -69,7 +70,7 @@ export function view() {
     ${isExternal(alert) ? source(alert) : charts(alert)}
     <div class="columns">
       <div class="stack"><section class="panel pad" aria-labelledby="knows-title"><h2 id="knows-title">Who knows</h2>
-        ${why.data ? whoKnows(alert, why.data.notifications) : loading}</section>${followersPanel(alert)}${consequencesPanel(consequences)}${notesPanel(alert)}</div>
+        ${why.data ? whoKnows(alert, why.data.notifications) : loading}</section>${nodesPanel(alert)}${followersPanel(alert)}${consequencesPanel(consequences)}${notesPanel(alert)}</div>
       ${whatToDo(alert)}
     </div>
     <div class="columns">
@@ -113,7 +114,7 @@ function header(alert) {
     </dl>
     ${labels(alert)}
     ${actions(alert)}${actionError(alert)}
-    ${silencing(alert)}
+    ${silencing(alert)}${readOnlyNote(alert)}
   </header>`;
 }
 
@@ -132,6 +133,12 @@ function exceptionOffer(alert) {
 /** Such a value says nothing that the message does not. */
 function countsItsNodes({ value, limit, context }) {
   return typeof limit !== 'number' && Array.isArray(context?.nodes) && context.nodes.length === value;
+}
+
+/** Says why an account with matchers finds no buttons. A viewer is told so above every view. */
+function readOnlyNote(alert) {
+  return alert.state !== 'resolved' && canRespond() && !mayChange('response', alert)
+    ? html`<p class="small"><b>Read-only.</b> This alert is not among those that your account may respond to.</p>` : nothing;
 }
 
 function labels(alert) {

@@ -47,7 +47,7 @@ function linkedCapture() {
 }
 
 function emptyState(response) {
-  if (!response.data) return html`<h3>${loadingText(response, 'Diagnostics are not available on this server.')}</h3>`;
+  if (!response.data || response.overdue) return html`<h3>${loadingText(response, 'Diagnostics are not available on this server.')}</h3>`;
   return html`<h3>No diagnostics</h3>
     <p>Traces, analyses and snapshots that your systems send appear here, and Tocsin's snapshots for critical alerts about its own host.</p>`;
 }

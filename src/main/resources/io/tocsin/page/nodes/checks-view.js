@@ -6,7 +6,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { checkTable, KINDS, loadChecks } from './check-table.js';
 import { formatCount, pluralize } from '../format.js';
 import { matchesSearch, searchField } from './inventory.js';
-import { cachedGet } from '../query-cache.js';
+import { cachedGet, noneText } from '../query-cache.js';
 import { route } from '../router.js';
 import { selectField } from '../ui.js';
 
@@ -14,7 +14,7 @@ const NODES_REFRESH_MS = 60_000;
 
 /** The view. */
 export function view() {
-  const { checks, loading, notices } = loadChecks();
+  const { checks, responses, loading, notices } = loadChecks();
   const kind = route.query.get('kind') ?? '';
   const search = route.query.get('q') ?? '';
   const found = (search ? withLabelsOfNodes(checks) : checks).filter((check) => !kind || check.kind === kind)
@@ -24,7 +24,8 @@ export function view() {
       ${loading ? nothing : html`<span class="small">${pluralize(checks.length, 'check')}, ${formatCount(failing)} failing</span>`}
       ${searchField('Search checks')}${selectField('kind', 'Kind', [['', 'All'], ...KINDS], kind)}</div>
     <div class="stack"><section class="panel pad">${notices}
-      ${found.length ? checkTable(found, true) : html`<p class="muted">${loading ? 'Loading…' : checks.length ? 'No check matches.' : html`No checks yet. To begin, run <code>./tocsin add web-1 https://shop.example.org</code>`}</p>`}</section>
+      ${found.length ? checkTable(found, true) : html`<p class="muted">${
+    noneText(checks.length ? 'No check matches.' : html`No checks yet. To begin, run <code>./tocsin add web-1 https://shop.example.org</code>`, ...responses)}</p>`}</section>
     ${loading || checks.some((check) => check.kind === 'job') ? nothing : firstJob()}</div>`;
 }
 

@@ -68,7 +68,7 @@ function clusterDetails() {
       </dl>
     </header>
     <section class="panel pad" aria-labelledby="nodes-title"><div class="title-line"><h2 id="nodes-title">Nodes</h2>${searchField('Search nodes')}</div>
-      ${nodes.data ? nodeTable(nodes.data.nodes, route.id) : loading(nodes)}</section>
+      ${nodes.data ? nodeTable(nodes, route.id) : loading(nodes)}</section>
     <section class="panel pad" aria-labelledby="health-title"><h2 id="health-title">Healthy nodes, last hour</h2>
       ${history.data ? healthHistory(history.data.points) : loading(history)}</section>
     ${small ? html`<div class="title-line charts-title"><h2>Last hour</h2>
@@ -103,6 +103,7 @@ function quorum(cluster, reported = false) {
 let openProblems = { version: -1, counts: new Map() };
 
 function countOpenProblems(cluster) {
+  if (!live.complete) return '–';
   if (openProblems.version !== live.version) {
     openProblems = { version: live.version, counts: new Map() };
     for (const { cause: alert } of foldProblems([...live.alerts.values()])) {

@@ -3,13 +3,14 @@
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { SEVERITIES } from '../alert-list/alert-filter.js';
-import { formatCount, formatDuration, pluralize } from '../format.js';
+import { isSilenced, SEVERITIES } from '../alert-list/alert-filter.js';
+import { formatCount, formatDuration, formatPercent, pluralize } from '../format.js';
 import { iconLabel } from '../icons.js';
 import { byName, labelChips, matchesSearch, moreButton, shownRows } from './inventory.js';
 import { live } from '../live-state.js';
 import { timeText } from '../planned-time.js';
 import { foldProblems } from '../alert-list/problems.js';
+import { noneText } from '../query-cache.js';
 import { linkTo, route, updateQuery } from '../router.js';
 import { serverNow } from '../server-clock.js';
 
@@ -47,23 +48,32 @@ export function isTocsin({ cluster }) {
 
 /**
  * The state of a node as `{word, text}`; the word names its icon. The text is the first that is true of "Down", "Not reporting",
- * "Check fails", "Problem" for anything else that is wrong, "No readings", and "Healthy".
+ * "Check fails", "Problem" for anything else that is wrong, "No readings", "Unknown" until all alerts are loaded, and "Healthy".
  */
 export function stateOf(node) {
   const { down, unheard, severity } = alertsOf(node);
   if (down && node.status !== 'healthy') return { word: 'unhealthy', text: 'Down' };
   const word = SEVERITIES[severity] === 'critical' ? 'critical' : 'warning';
-  const silent = node.silent || (!node.status && !node.last_seen);
+  const silent = node.silent || (!node.status && !node.last_seen && !node.only_alerts);
   // a site whose proxy returns 502 is silent too, but its check says what is wrong
   if (unheard || (silent && !node.failing_check)) return { word, text: 'Not reporting' };
   const wrong = word === 'critical' || SEVERITIES[severity] === 'warning' || node.failing_check || (node.status && node.status !== 'healthy');
-  if (!wrong && (node.no_readings || node.stale_usage)) return { word: 'unknown', text: 'No readings' };
-  return wrong ? { word, text: node.failing_check ? 'Check fails' : 'Problem' } : { word: 'healthy', text: 'Healthy' };
+  if (wrong) return { word, text: node.failing_check ? 'Check fails' : 'Problem' };
+  if (node.no_readings || node.stale_usage || node.only_alerts) return { word: 'unknown', text: 'No readings' };
+  return live.complete ? { word: 'healthy', text: 'Healthy' } : { word: 'unknown', text: 'Unknown' };
+}
+
+/** The same, but not green while an alert of the node waits for its hold, or nobody would hear of its outage. */
+export function shownState(node) {
+  const state = stateOf(node);
+  if (state.word !== 'healthy') return state;
+  if (alertsOf(node).pending) return { word: 'pending', text: 'Alert pending' };
+  return node.silenced_until ? { ...state, word: 'silenced' } : state;
 }
 
 /** Whether nothing is heard from a node, and no failing check tells more than that. */
 function lacksData(node) {
-  return (node.silent || !node.last_seen) && stateOf(node).text !== 'Check fails';
+  return (node.silent || !node.last_seen) && !node.only_alerts && stateOf(node).text !== 'Check fails';
 }
 
 /**
@@ -72,6 +82,7 @@ function lacksData(node) {
  * @param {string} [cluster] that of all nodes, if they name none
  */
 export function stateCounts(nodes, cluster) {
+  if (!live.complete) return pluralize(nodes.filter((node) => cluster || !isTocsin(node)).length, 'node');
   const states = nodes.filter((node) => cluster || !isTocsin(node)).map((node) => stateOf({ cluster, ...node }).text);
   const count = (...texts) => states.filter((state) => texts.includes(state)).length;
   const more = (words, ...texts) => (count(...texts) ? `, ${formatCount(count(...texts))} ${words}` : '');
@@ -81,13 +92,20 @@ export function stateCounts(nodes, cluster) {
 
 /** The state of a node, with an icon. */
 export function nodeState(node) {
-  const { word, text } = stateOf(node);
+  const { word, text } = shownState(node);
   return iconLabel(word, text);
 }
 
-/** The mark of a node whose outage a silence or a maintenance window covers. */
-export function silencedFlag({ silenced_until: until }) {
-  return until ? html`<span class="flag" title="Until ${timeText(until)}">silenced</span>` : nothing;
+/** Whether a silence or a maintenance window covers the outage of a node, or all of its open alerts. */
+function isMuted(node) {
+  const { count, audible } = alertsOf(node);
+  return Boolean(node.silenced_until) || (count > 0 && !audible);
+}
+
+/** The mark of such a node. */
+export function silencedFlag(node) {
+  const title = node.silenced_until ? `Until ${timeText(node.silenced_until)}` : 'All its open alerts are silenced';
+  return isMuted(node) ? html`<span class="flag" title=${title}>silenced</span>` : nothing;
 }
 
 /** The CSS class that marks a share: "full", "high" or none. */
@@ -98,19 +116,20 @@ export function usageLevel(percent) {
 /** A share as a number and a bar; a dash if there is no current reading. */
 export function usageBar(percent, name = null) {
   if (percent == null) return html`<span class="muted">–</span>`;
-  return html`<span class="usage ${usageLevel(percent)}"><b>${Math.floor(percent)} %</b><svg viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
+  return html`<span class="usage ${usageLevel(percent)}"><b>${formatPercent(percent)}</b><svg viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
     <rect width=${Math.max(0, Math.min(100, percent))} height="6"/></svg>${name ? html`<span class="small" title=${name}>${name}</span>` : nothing}</span>`;
 }
 
 /**
  * The table.
- * @param {object[]} nodes as the API has them
+ * @param {{data: {nodes: object[]}}} response
  * @param {string} [cluster] that of all nodes, if they name none
  */
-export function nodeTable(nodes, cluster) {
+export function nodeTable(response, cluster) {
+  const { nodes } = response.data;
   const sort = route.query.get('sort') in ORDERS ? route.query.get('sort') : '';
   const rows = rowsOf(nodes, cluster, route.query.get('q') ?? '', sort);
-  if (!rows.length) return html`<p class="muted">${nodes.length ? 'No node matches.' : 'No nodes yet. A node appears with its first reading.'}</p>`;
+  if (!rows.length) return html`<p class="muted">${noneText(nodes.length ? 'No node matches.' : 'No nodes yet. A node appears with its first reading.', response)}</p>`;
   const sortButton = ([key, text]) => html`<button class="sort" data-sort=${key} aria-pressed=${key === sort} @click=${() => updateQuery({ sort: key })}>${text}</button>`;
   return html`<div class="phone-sort" role="group" aria-label="Sort by">${COLUMNS.map(sortButton)}</div>
     <table class="inventory node-table responsive" aria-label="Nodes">
@@ -124,14 +143,17 @@ function rowsOf(nodes, cluster, search, sort) {
   if (computed.nodes !== nodes || computed.key !== key) {
     const several = new Set(nodes.filter((node) => !isTocsin(node)).map((node) => node.cluster)).size > 1;
     const rows = nodes.map((node) => rowOf({ cluster, ...node }, several))
-      .filter(matchesSearch(search, (node) => [node.node, isTocsin(node) ? TOCSIN_ITSELF : node.cluster, stateOf(node).text, node.silenced_until ? 'silenced' : '']))
+      .filter(matchesSearch(search, (node) => [node.node, isTocsin(node) ? TOCSIN_ITSELF : node.cluster, shownState(node).text, isMuted(node) ? 'silenced' : '']))
       .sort((a, b) => ORDERS[sort](a, b) || byName(a.node, b.node));
     computed = { nodes, key, rows };
   }
   return computed.rows;
 }
 
-/** In how many open problems a node has alerts, the index of their highest severity, and whether one says that it is down or unheard. */
+/**
+ * In how many open problems a node has alerts, and the index of their highest severity. Also whether one of them says that it is down or
+ * unheard, whether one is not silenced, and whether another one is pending.
+ */
 function alertsOf({ cluster, node }) {
   if (counted.version !== live.version) counted = { version: live.version, alerts: alertsByNode() };
   return counted.alerts.get(`${cluster}\n${node}`) ?? NO_ALERTS;
@@ -140,10 +162,13 @@ function alertsOf({ cluster, node }) {
 function alertsByNode() {
   const alerts = new Map();
   for (const { cause, consequences } of foldProblems([...live.alerts.values()])) {
-    for (const alert of [cause, ...consequences].filter(({ node, state }) => node && state !== 'pending')) {
+    for (const alert of [cause, ...consequences].filter(({ node }) => node)) {
       const key = `${alert.cluster}\n${alert.node}`;
-      const { count, severity, down, unheard, lastCause } = alerts.get(key) ?? NO_ALERTS;
-      alerts.set(key, {
+      const before = alerts.get(key) ?? NO_ALERTS;
+      const { count, severity, down, unheard, audible, lastCause } = before;
+      alerts.set(key, alert.state === 'pending' ? { ...before, pending: true } : {
+        ...before,
+        audible: audible || !isSilenced(alert),
         count: lastCause === cause ? count : count + 1,
         severity: Math.min(severity, SEVERITIES.indexOf(alert.severity)),
         down: down || alert.alert_type === 'node_failure',

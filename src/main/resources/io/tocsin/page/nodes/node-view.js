@@ -13,9 +13,9 @@ import { capitalize, formatDuration, formatTime } from '../format.js';
 import { iconLabel, toneClass } from '../icons.js';
 import { incompleteNotice, labelChips } from './inventory.js';
 import { live } from '../live-state.js';
-import { isTocsin, nodeState, silencedFlag, stateOf, TOCSIN_ITSELF, usageBar } from './node-table.js';
+import { isTocsin, nodeState, shownState, silencedFlag, TOCSIN_ITSELF, usageBar } from './node-table.js';
 import { historyPanel, loadHistory } from './probe-history.js';
-import { cachedGet, invalidate } from '../query-cache.js';
+import { cachedGet, invalidate, noneText } from '../query-cache.js';
 import { requestRender } from '../render.js';
 import { linkTo, navigate, route, updateQuery } from '../router.js';
 import { serverNow } from '../server-clock.js';
@@ -43,7 +43,7 @@ export function view() {
   const response = cachedGet(`/api/v1/nodes?${new URLSearchParams(which)}`, REFRESH_MS);
   const node = response.data?.nodes[0];
   const metrics = route.query.has('metrics');
-  const { checks, notices } = loadChecks(which);
+  const { checks, responses, notices } = loadChecks(which);
   const probes = checks.filter(({ kind }) => kind === 'probe').sort((a, b) => a.name.localeCompare(b.name));
   const detailed = [...new Set([...probes.filter((probe) => probe.name === route.query.get('probe')), ...probes])].slice(0, SHOWN_PROBES);
   const history = loadHistory(detailed, true);
@@ -51,21 +51,21 @@ export function view() {
   const probedOnly = checks.some(history.of) && probes.length === checks.length && !hasUsage(node);
   const isOwn = mayChange('node', { ...which, labels: node?.labels });
   return html`<div class="stack">
-    <header class="panel pad view-header ${toneClass(node && stateOf(node).word)}">
+    <header class="panel pad view-header ${toneClass(node && shownState(node).word)}">
       <p class="breadcrumbs"><a href="#/nodes">Nodes</a>${hasOwnClusters() ? html` › <a href=${linkTo('cluster', cluster)}><bdi>${cluster}</bdi></a>` : nothing}</p>
       <div class="title-line"><h1><bdi>${name}</bdi></h1>${isTocsin(which) ? html`<span class="flag">${TOCSIN_ITSELF}</span>` : nothing}${node ? [nodeState(node), silencedFlag(node)] : nothing}
         <span>${labelChips(node?.labels, (q) => navigate('nodes', '', { q }))}</span></div>
-      ${node ? properties(node, probedOnly, cluster) : unknown(response)}
+      ${node && !node.only_alerts ? properties(node, probedOnly, cluster) : withoutReadings(response)}
       <div class="node-actions">${isOwn ? html`<button class="button" data-act="plan-silence"
           @click=${() => navigate('silences', '', live.clusters.size === 1 ? { node: name } : which)}>Silence…</button>` : nothing}
-        ${node && isOwn ? html`<button class="button" data-act="forget" @click=${() => forget(which)}>Forget…</button>` : nothing}</div>
+        ${node && !node.only_alerts && isOwn ? html`<button class="button" data-act="forget" @click=${() => forget(which)}>Forget…</button>` : nothing}</div>
       ${refusal?.cluster === cluster && refusal.node === name ? html`<p class="error" role="alert">${refusal.message}</p>` : nothing}
     </header>
     ${openAlerts(which)}
     ${changes(which)}
     ${detailed.map((probe) => (history.of(probe) ? historyPanel(history.of(probe), checkState(probe)) : nothing))}
     ${clusterCharts(cluster, name, undefined, ['resource_usage', 'throughput', 'latency'], probedOnly)}
-    <section class="panel pad"><h2>Checks</h2>${notices}${checks.length ? checkTable(checks, false, history.error ? [] : detailed) : html`<p class="muted">Nothing checks this node.</p>`}</section>
+    <section class="panel pad"><h2>Checks</h2>${notices}${checks.length ? checkTable(checks, false, history.error ? [] : detailed) : html`<p class="muted">${noneText('Nothing checks this node.', ...responses)}</p>`}</section>
     ${components(node?.components ?? [])}
     ${pastAlerts(which)}
     <p><button class="button" aria-expanded=${metrics} @click=${() => updateQuery({ metrics: metrics ? '' : 'yes' })}>Other metrics</button></p>
@@ -73,10 +73,11 @@ export function view() {
   </div>`;
 }
 
-function unknown(response) {
+function withoutReadings(response) {
   if (!response.data) return html`<p class="muted">${loadingText(response)}</p>`;
+  if (response.data.nodes.length) return html`<p class="muted">Tocsin knows this node only from the alerts that were posted to it.</p>`;
   return response.data.unavailable_clusters.length ? incompleteNotice(response.data, 'node')
-    : html`<p class="muted">This node sends no readings, or it was forgotten.</p>`;
+    : html`<p class="muted">${noneText('This node sends no readings, or it was forgotten.', response)}</p>`;
 }
 
 function hasUsage(node) {
@@ -127,7 +128,7 @@ function pastAlerts(which) {
   const alerts = response.data?.alerts.filter((alert) => alert.fired_at && !isChange(alert));
   const note = ({ fired_at: from, resolved_at: to }) => `${formatTime(from, serverNow())}, for ${formatDuration(Date.parse(to) - Date.parse(from))}`;
   return html`<section class="panel pad"><h2>History</h2>
-    ${alerts?.length ? alertList(alerts, note) : html`<p class="muted">${alerts ? 'This node has no past alerts.' : loadingText(response)}</p>`}</section>`;
+    ${alerts?.length ? alertList(alerts, note) : html`<p class="muted">${alerts ? noneText('This node has no past alerts.', response) : loadingText(response)}</p>`}</section>`;
 }
 
 function alertList(alerts, note) {

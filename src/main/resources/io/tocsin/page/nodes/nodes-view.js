@@ -14,9 +14,9 @@ const REFRESH_MS = 10_000;
 export function view() {
   const response = cachedGet('/api/v1/nodes', REFRESH_MS);
   const { data } = response;
-  return html`<div class="title-line"><h1>Nodes</h1>${data ? html`<span class="small">${stateCounts(data.nodes)}</span>` : nothing}
+  return html`<div class="title-line"><h1>Nodes</h1>${data?.nodes.length ? html`<span class="small">${stateCounts(data.nodes)}</span>` : nothing}
       <a class="small-link" href="#/cluster">Clusters</a>${searchField('Search nodes')}</div>
-    <section class="panel pad">${data ? [incompleteNotice(data, 'node'), nodeTable(data.nodes)] : html`<p class="muted">${loadingText(response)}</p>`}</section>`;
+    <section class="panel pad">${data ? [incompleteNotice(data, 'node'), nodeTable(response)] : html`<p class="muted">${loadingText(response)}</p>`}</section>`;
 }
 
 /** Keyboard shortcuts of this view. */

@@ -43,8 +43,14 @@ export function calendar(shifts, options) {
       const holiday = options.holidays.includes(toField(date).slice(0, 10));
       return html`<span class=${date.toDateString() === today.toDateString() ? 'today' : ''}><i>${holiday ? 'Holiday' : name}</i> ${date.getDate()} ${i > 0 && date.getDate() === 1 ? month(date) : ''}</span>`;
     })}</div>${[...shifts].map(([rota, all]) => html`<div class="lane"><bdi class="small">${rota}</bdi>
-      <div class="bars">${all.map((shift) => bar(shift, monday, end, options))}</div></div>`)}</li>`;
+      <div class="bars">${all.map((shift) => bar(shift, monday, end, options))}</div>${overrideCaptions(all, monday, end)}</div>`)}</li>`;
   })}</ol>`;
+}
+
+/** The bar of a short override has no room for a name, least of all on a phone. A screen reader has the label of the bar. */
+function overrideCaptions(shifts, monday, end) {
+  return shifts.filter(({ override, from, until }) => override && new Date(from ?? serverNow()) < end && (!until || new Date(until) > monday))
+    .map((shift) => html`<p class="small" aria-hidden="true">Override: <bdi>${shiftText(shift)}</bdi></p>`);
 }
 
 function month(date) {

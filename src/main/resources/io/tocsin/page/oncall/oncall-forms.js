@@ -4,20 +4,22 @@
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { del, post } from '../api.js';
-import { capitalize } from '../format.js';
+import { capitalize, pluralize } from '../format.js';
 import { shiftText } from './oncall-calendar.js';
 import { ZONE, hourOfDay, readSpan, spanText, toField } from '../planned-time.js';
-import { invalidate } from '../query-cache.js';
+import { cachedGet, invalidate } from '../query-cache.js';
 import { requestRender } from '../render.js';
 import { serverNow } from '../server-clock.js';
-import { confirmed } from '../ui.js';
+import { confirmed, loadingText } from '../ui.js';
 import { userName } from '../user-name.js';
 
 /** The resource of rotas, overrides and swaps. */
 export const PATH = '/api/v1/oncall';
 const SHOW_RESULT_MS = 20_000;
+const EVENING = 18;
+const MOST_GAPS = 3;
 
-/** The open form: `{give, take}` with the keys of two shifts, `{rota, person, now, start, end}`, or the latter without a rota for an absence; null if there is none. */
+/** The open form: `{give, take}` with the keys of two shifts, `{rota, person, now, start, end, endEntered, shiftEnd}`, or the latter without a rota for an absence; null if there is none. */
 let form = null;
 /** Counts the forms that were opened, as a date field keeps what was typed into it. */
 let opened = 0;
@@ -92,13 +94,26 @@ export function openSwap(all, me, shift = null) {
 
 /** Opens the form for an override, with the dates of a shift if there is one. */
 export function openOverride(rota, person, shift = null) {
-  const evening = hourOfDay(new Date(hourOfDay(0, 18)) > serverNow() ? 0 : 1, 18);
-  open({ rota, person, now: !shift?.from, start: shift?.from ? toField(shift.from) : hourOfDay(1, 9), end: shift?.until ? toField(shift.until) : evening }, 'person');
+  open(withEnd({ rota, person, now: !shift?.from, start: shift?.from ? toField(shift.from) : hourOfDay(1, 9), shiftEnd: shift?.until }), 'person');
 }
 
 /** Opens the form for an absence, by default of a week from tomorrow. */
 export function openAbsence(person) {
-  open({ person, now: false, start: hourOfDay(1, 0), end: hourOfDay(8, 0) }, 'person');
+  open(withEnd({ person, now: false, start: hourOfDay(1, 0) }), 'person');
+}
+
+/** The values with an end that follows their start, unless the user has entered one: a week later, the end of the shift, or the next evening. */
+function withEnd(values) {
+  const from = new Date(values.now ? serverNow() : values.start);
+  if (values.endEntered || Number.isNaN(from.getTime())) return values;
+  const at = (days, hour) => new Date(from.getFullYear(), from.getMonth(), from.getDate() + days, hour);
+  const ends = 'rota' in values ? [new Date(values.shiftEnd ?? 0), at(0, EVENING), at(1, EVENING)] : [at(7, 0)];
+  return { ...values, end: toField(ends.find((one) => one > from)) };
+}
+
+function changeStart(values) {
+  change(withEnd({ ...form, ...values }));
+  if (!form.endEntered) document.querySelector('.oncall-form [name=end]').value = form.end;
 }
 
 /**
@@ -154,8 +169,8 @@ function onCallText(person, from, until) {
 
 function spanFields() {
   const time = (name, label) => html`<label class="field time">${label} (${ZONE})<input type="datetime-local" name=${name} required
-    value=${form[name]} @input=${({ target }) => change({ [name]: target.value })}></label>`;
-  return html`<label class="check-field"><input type="checkbox" name="now" .checked=${form.now} @change=${({ target }) => change({ now: target.checked })}> Start now</label>
+    value=${form[name]} @input=${({ target }) => (name === 'start' ? changeStart({ start: target.value }) : change({ end: target.value, endEntered: true }))}></label>`;
+  return html`<label class="check-field"><input type="checkbox" name="now" .checked=${form.now} @change=${({ target }) => changeStart({ now: target.checked })}> Start now</label>
     <div class="choices">${form.now ? nothing : time('start', 'From')}${time('end', 'Until')}</div>`;
 }
 
@@ -186,7 +201,22 @@ function absenceForm({ everybody }) {
       <div class="choices">${select('person', 'Person', everybody.map((name) => [name, name]))}</div>
       ${spanFields()}</div>
     <div class="plan-summary"><p class="plan-span ${span.problem ? 'tone-crit' : ''}" aria-live="polite">${span.problem ?? (ready ? `${awayText(form.person, span.from, span.until)} ${span.note ?? ''}` : 'Choose a person.')}</p>
-      ${buttons('add-absence', 'Add absence', ready)}</div></form>`;
+      ${ready ? absencePreview(form.person, span) : nothing}${buttons('add-absence', 'Add absence', ready)}</div></form>`;
+}
+
+/** Who would get the shifts, and where nobody would be left. */
+function absencePreview(person, { from, until }) {
+  const response = cachedGet(`${PATH}/absence-preview?${new URLSearchParams({ person, ...from === null ? {} : { from: iso(from) }, until: iso(until) })}`);
+  if (!response.data) return html`<p class="absence-preview muted" role="status">${response.error ? loadingText(response) : 'Checking who gets the shifts…'}</p>`;
+  const gaps = [...response.data.gaps, ...response.data.row_gaps];
+  return html`<div class="absence-preview" role="status"><p>${coverText(response.data) || (gaps.length ? '' : 'No shift changes.')}</p>
+    ${gaps.slice(0, MOST_GAPS).map((gap) => html`<p class="tone-warn">${gapText(gap)}</p>`)}
+    ${gaps.length > MOST_GAPS ? html`<p class="tone-warn">And ${pluralize(gaps.length - MOST_GAPS, 'more gap')}.</p>` : nothing}</div>`;
+}
+
+function coverText({ covers }) {
+  const others = [...new Set(covers.map((one) => one.person ?? 'no one'))];
+  return others.length ? `The shifts go to ${others.join(', ')}.` : '';
 }
 
 function awayText(person, from, until) {
@@ -203,8 +233,7 @@ const iso = (time) => (time === null ? undefined : new Date(time).toISOString())
 function away(person, from, until) {
   return run(async (name) => {
     const { covers, gaps, row_gaps: ofRows } = await post(`${PATH}/absences`, { person, from: iso(from), until: iso(until), created_by: name });
-    const others = [...new Set(covers.map((one) => one.person))];
-    return [awayText(person, from, until), others.length ? `The shifts go to ${others.join(', ')}.` : '', ...[...gaps, ...ofRows].slice(0, 1).map(gapText)].join(' ');
+    return [awayText(person, from, until), coverText({ covers }), ...[...gaps, ...ofRows].slice(0, 1).map(gapText)].join(' ');
   });
 }
 

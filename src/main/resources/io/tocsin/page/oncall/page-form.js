@@ -4,11 +4,12 @@
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { canRespond, post, session } from '../api.js';
-import { capitalize } from '../format.js';
+import { capitalize, formatTime } from '../format.js';
 import { live } from '../live-state.js';
 import { cachedGet } from '../query-cache.js';
 import { requestRender } from '../render.js';
 import { linkTo } from '../router.js';
+import { serverNow } from '../server-clock.js';
 import { loadingText } from '../ui.js';
 import { savedName, userName } from '../user-name.js';
 
@@ -18,7 +19,7 @@ import { savedName, userName } from '../user-name.js';
  * @typedef {{alert_id: string, to: string, repeated?: boolean, person?: ?string, away?: boolean, unreachable?: ?string, degraded?: boolean}} Sent
  *   all but the first two are known only from the reply to the form
  * @typedef {{id: string, alert_type: string, since: string, labels?: Record<string, string>}} Alert
- * @typedef {{receiver: string, state: 'sent'|'waiting'|'failing', error: ?string}} Delivery
+ * @typedef {{receiver: string, state: 'sent'|'waiting'|'failing', error: ?string, next_attempt_at?: ?string}} Delivery
  * @typedef {{message: string, acknowledged_by: ?string, silenced_by: ?string, resolved_by: ?string, deliveries: Delivery[]}} Progress
  */
 
@@ -134,9 +135,35 @@ function result(page) {
     <div role="status"><p><strong>${response ?? (progress ? 'Nobody has responded yet.' : loadingText(asked))}</strong></p>
       ${response ? nothing : warnings(page, progress).map((text) => html`<p class="tone-crit">${text}</p>`)}
       ${page.repeated ? html`<p>You had sent this page already, so it was not sent again.</p>` : nothing}
-      ${progress?.deliveries.map(({ receiver, state, error }) => html`<p class="muted">${
-    { sent: `Sent to ${receiver}`, waiting: `Not yet sent to ${receiver}`, failing: `Not sent to ${receiver}: ${error}` }[state]}</p>`)}</div>
+      ${progress?.deliveries.map((one) => html`<p class="muted">${deliveryText(one, Boolean(response))}</p>`)}</div>
     <p><a href=${linkTo('alerts', page.alert_id)}>Open the alert</a></p></section>`;
+}
+
+/** @param {Delivery} delivery */
+function dueIn({ next_attempt_at: at }) {
+  return Date.parse(at ?? '') - serverNow();
+}
+
+/**
+ * @param {Delivery} delivery
+ * @param {boolean} answered whether somebody has responded, so that no further try is needed
+ */
+function deliveryText(delivery, answered) {
+  const { receiver, state, error, next_attempt_at: at } = delivery;
+  const text = { sent: `Sent to ${receiver}`, waiting: `Not yet sent to ${receiver}`, failing: `Not sent to ${receiver}: ${error}` }[state];
+  return !answered && dueIn(delivery) > 0 ? `${text} (due at ${formatTime(at, serverNow())})` : text;
+}
+
+/**
+ * Says that no receiver has the page, and when the next one is tried; null while the first attempts are under way.
+ * @param {Delivery[]} deliveries
+ */
+function unreachedText(deliveries) {
+  const states = deliveries.map(({ state }) => state);
+  if (states.includes('sent') || !(states.includes('failing') || deliveries.every((one) => dueIn(one) > 0))) return null;
+  const [first] = deliveries.filter((one) => one.next_attempt_at).sort((a, b) => dueIn(a) - dueIn(b));
+  const next = first ? ` The next try is ${dueIn(first) > 0 ? `at ${formatTime(first.next_attempt_at, serverNow())}` : 'under way'}.` : '';
+  return `It has reached nobody so far.${next} Try another way too.`;
 }
 
 /** @param {Progress} progress */
@@ -153,7 +180,7 @@ function responseText({ resolved_by: resolver, acknowledged_by: responder, silen
 function warnings(page, progress) {
   return [
     page.unreachable && `It could not reach ${page.to}: ${page.unreachable}.`,
-    progress?.deliveries.every(({ state }) => state === 'failing') && 'It has reached nobody so far. Try another way too.',
+    progress && unreachedText(progress.deliveries),
     page.away && `${page.person} is away, and may not respond.`,
     page.degraded && 'The database was unavailable, so a restart of Tocsin could lose this page.',
   ].filter(Boolean);

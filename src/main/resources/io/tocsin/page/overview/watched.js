@@ -23,7 +23,7 @@ import { serverNow } from '../server-clock.js';
  *   silencedUntil?: ?string, landsAt?: ?string}} Check
  * @typedef {{disk_percent?: ?number, disk?: ?string, cpu_percent?: ?number, memory_percent?: ?number,
  *   filling?: {disk: ?string, full_at: string}}} Usage
- * @typedef {{cluster: string, node: string, labels?: Labels, usage?: Usage, stale_usage?: boolean, silenced_until?: string,
+ * @typedef {{cluster: string, node: string, labels?: Labels, usage?: Usage, stale_usage?: boolean, only_alerts?: boolean, silenced_until?: string,
  *   components?: {component: string, detail: ?string}[]}} Node
  * @typedef {{word: string, text: string, rank: number, handled: boolean}} State The word names its icon, and the worst has the lowest
  *   rank. It is handled if its alerts are acknowledged or silenced.
@@ -230,15 +230,16 @@ function isFoundBy({ check, detail }, name) {
 }
 
 /**
- * A node is a server unless all that is known of it comes from probes, jobs or Tocsin's reports on itself.
+ * A node is a server unless all that is known of it comes from probes, jobs or Tocsin's reports on itself, or from
+ * posted alerts.
  * @param {Node} node
  * @param {Check[]} checks those of the node
  */
-export function isServer({ usage = {}, stale_usage: stale, components = [] }, checks) {
+export function isServer({ usage = {}, stale_usage: stale, only_alerts: posted, components = [] }, checks) {
   const isFromOutside = (/** @type {Check} */ check) => check.kind === 'job' || isProbe(check);
   const reports = Object.values(usage).some((figure) => figure !== null) || stale || !checks.every(isFromOutside)
     || components.some((one) => !OWN_COMPONENT.test(one.component) && !checks.some(({ name }) => isFoundBy(one, name)));
-  return reports || !checks.length && !components.length;
+  return reports || !checks.length && !components.length && !posted;
 }
 
 /**

@@ -28,7 +28,7 @@ export function view() {
         autocapitalize="none" autocomplete="off" spellcheck="false"></label>
       <label class="field"><span>Severity</span><select name="severity">${SEVERITIES.map((one) => html`
         <option value=${one} .selected=${one === severity}>${one}</option>`)}</select></label>
-      <label class="field"><span>Happens at</span><input name="at" .value=${at} placeholder="now, or sat 03:00" autocapitalize="none" autocomplete="off"></label>
+      <label class="field"><span>Happens at (${ZONE})</span><input name="at" .value=${at} placeholder="now, or sat 03:00" autocapitalize="none" autocomplete="off"></label>
       <button class="button primary" data-act="test-routes">Test</button></form>
     ${response.data ? answer(response.data)
     : html`<section class="panel pad"><p class=${response.error ? 'tone-crit' : 'muted'} role=${response.error ? 'alert' : 'status'}>${loadingText(response)}</p></section>`}</div>`;

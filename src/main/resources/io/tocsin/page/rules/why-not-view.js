@@ -7,6 +7,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { get } from '../api.js';
 import { capitalize, formatCount, formatDuration, inLocalTime, pluralize } from '../format.js';
 import { iconLabel } from '../icons.js';
+import { ZONE } from '../planned-time.js';
 import { requestRender } from '../render.js';
 import { linkTo, route, updateQuery } from '../router.js';
 import { ruleLink, ruleText } from './rule-text.js';
@@ -28,10 +29,10 @@ export function view() {
   return html`<div class="stack"><header class="panel pad view-header">
       <p class="breadcrumbs"><a href="#/rules">Rules</a> › <a href=${linkTo('rules', route.id)}>${route.id}</a></p><h1>Why no alert?</h1>
       <form class="route-form" @submit=${submit}>
-        ${field('node', 'Node', node, 'any')}${field('at', 'At', at, 'now, or yesterday 03:10')}${field('cluster', 'Cluster', cluster, 'that of the node')}
+        ${field('node', 'Node', node, 'any')}${field('at', `At (${ZONE})`, at, 'now, or yesterday 03:10')}${field('cluster', 'Cluster', cluster, 'that of the node')}
         <button class="button primary" data-act="why-not">Explain</button></form></header>
     ${data ? answer(data) : html`<section class="panel pad"><p class=${error ? 'tone-crit' : 'muted'} role=${error ? 'alert' : 'status'}>${
-    error ? capitalize(error.message) : isPast(at) ? 'Replaying the recording…' : 'Loading…'}</p></section>`}</div>`;
+    error ? capitalize(error.message.replace(/; GET .*/, '')) : isPast(at) ? 'Replaying the recording…' : 'Loading…'}</p></section>`}</div>`;
 }
 
 function isPast(at) {
@@ -39,7 +40,7 @@ function isPast(at) {
 }
 
 function ask(node, cluster, at) {
-  const query = Object.entries({ node, cluster, at: isPast(at) ? at : '' }).filter(([, value]) => value.trim());
+  const query = Object.entries({ node, cluster, ...isPast(at) ? { at, time_zone: ZONE } : {} }).filter(([, value]) => value.trim());
   const path = `/api/v1/rules/${encodeURIComponent(route.id)}/why-not?${new URLSearchParams(query.map(([name, value]) => [name, value.trim()]))}`;
   const now = Date.now();
   // the view is rendered every second, so a pause means that it was left, and the present has moved on

@@ -8,7 +8,7 @@ import { post } from '../api.js';
 import { capitalize, formatCount, pluralize } from '../format.js';
 import { live } from '../live-state.js';
 import { ZONE, hourOfDay, readSpan, spanText, toField } from '../planned-time.js';
-import { cachedGet } from '../query-cache.js';
+import { cachedGet, noneText } from '../query-cache.js';
 import { requestRender } from '../render.js';
 import { linkTo, route, updateQuery } from '../router.js';
 import { serverNow } from '../server-clock.js';
@@ -102,7 +102,8 @@ export function newSilence() {
 }
 
 function what() {
-  const nodes = cachedGet('/api/v1/nodes', NODES_REFRESH_MS).data?.nodes ?? NO_NODES;
+  const response = cachedGet('/api/v1/nodes', NODES_REFRESH_MS);
+  const nodes = response.data?.nodes ?? NO_NODES;
   const found = suggest(nodes, live.alerts.values(), draft.text);
   const enter = (event) => {
     if (event.key !== 'Enter') return;
@@ -120,7 +121,7 @@ function what() {
       <input name="matchers" autocomplete="off" autocapitalize="off" spellcheck="false" placeholder="A node, a label, or team=db"
         .value=${draft.text} @input=${({ target }) => change({ text: target.value })} @keydown=${enter}></label>
     ${suggestions('Nodes', found.nodes, found.moreNodes)}${suggestions('Labels', found.labels, found.moreLabels)}
-    ${draft.text.trim() && !found.nodes.length && !found.labels.length && !typedConditions(draft.text).length ? html`<p class="small">No node or label contains this text.</p>` : nothing}
+    ${draft.text.trim() && !found.nodes.length && !found.labels.length && !typedConditions(draft.text).length ? html`<p class="small">${noneText('No node or label contains this text.', response)}</p>` : nothing}
     ${draft.conditions.length ? html`<div class="choices chosen" role="group" aria-label="Chosen"><span class="small">Chosen</span>${draft.conditions.map((one) => html`
       <button type="button" class="chip" aria-label="Remove ${conditionText(one)}" @click=${({ currentTarget }) => { currentTarget.form.elements.matchers.focus(); toggle(one); }}><bdi>${conditionText(one)}</bdi> ×</button>`)}</div>` : nothing}
   </fieldset>`;

@@ -7,7 +7,7 @@ import { canRespond, mayChange } from '../api.js';
 import { pluralize } from '../format.js';
 import { iconLabel } from '../icons.js';
 import { timeText } from '../planned-time.js';
-import { cachedGet } from '../query-cache.js';
+import { cachedGet, noneText } from '../query-cache.js';
 import { expire, extendButton, isSending, silenceResult } from './silence-actions.js';
 import { edit, newSilence } from './silence-form.js';
 import { matcherText } from './silence-matchers.js';
@@ -27,7 +27,7 @@ export function view() {
       ${canRespond() ? newSilence() : nothing}
       <section class="panel pad" aria-labelledby="present-title"><h2 id="present-title">Active and pending</h2>
         ${silenceResult('list')}
-        ${response.data ? table('present-title', present, 'No silences.') : html`<p class="muted">${loadingText(response)}</p>`}</section>
+        ${response.data ? table('present-title', present, noneText('No silences.', response)) : html`<p class="muted">${loadingText(response)}</p>`}</section>
       ${ended.length ? html`<section class="panel pad" aria-labelledby="ended-title"><h2 id="ended-title">Expired in the last 30 days</h2>
         ${table('ended-title', ended, '')}</section>` : nothing}
     </div>`;

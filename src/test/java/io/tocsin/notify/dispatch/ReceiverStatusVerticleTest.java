@@ -61,6 +61,19 @@ class ReceiverStatusVerticleTest {
         assertThat(receivers.getJsonObject(1).getString("state")).isEqualTo("unknown");
     }
 
+    @Test
+    void storedFailureIsShownButOnlyAStoredDeliverySaysHowTheReceiverIs() {
+        JsonObject unused = JsonObject.of("receiver", "slack", "delivers", true, "waiting", 0, "given_up", 0);
+        Map.of("sent", "ok", "failed", "unknown").forEach((outcome, state) -> {
+            JsonObject stored = JsonObject.of("at", "2026-11-23T13:30:00Z", "text", "HTTP", "outcome", outcome);
+            JsonObject merged = ReceiverStatusVerticle.merged(
+                            List.of(JsonArray.of(unused)), Map.of("slack", stored), any -> Optional.empty())
+                    .getJsonObject(0);
+            assertThat(merged.getJsonObject("last_answer")).isEqualTo(stored);
+            assertThat(merged.getString("state")).isEqualTo(state);
+        });
+    }
+
     /** After a takeover the last answer is that of the previous member until there is another one. */
     @Test
     void deliveringMemberReportsTheBacklog() {
