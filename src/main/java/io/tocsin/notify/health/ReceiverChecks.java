@@ -136,10 +136,16 @@ final class ReceiverChecks {
                 + "): " + latest.report().health().reason()
                 + (cutOff.isEmpty() ? "" : "; nothing else reaches " + named(cutOff));
         // without their marks nobody stands in for these people, so the alert cannot wait
-        boolean lifted = failures.stream().anyMatch(one -> one.blame() == Blame.EVERYBODY);
+        boolean lasts = failures.stream().anyMatch(one -> one.blame() == Blame.EVERYBODY || refusesTheSender(one));
         boolean critical =
-                !cutOff.isEmpty() && (lifted || !since.plus(CRITICAL_AFTER).isAfter(now));
+                !cutOff.isEmpty() && (lasts || !since.plus(CRITICAL_AFTER).isAfter(now));
         return Result.ofContact("service", critical ? Severity.CRITICAL : Severity.WARNING, error);
+    }
+
+    /** A provider of SMS may report the same for a single number, so it gets the time to reach somebody else. */
+    private static boolean refusesTheSender(Failure failure) {
+        return failure.report().health().fault() == ReceiverHealth.Fault.ACCOUNT
+                && !WayKind.isWay(failure.method().receiver());
     }
 
     /** The people who are on call or were to be notified, and whom the failures leave without a method that works. */

@@ -286,12 +286,12 @@ class ContactFailuresTest {
     }
 
     @Test
-    void refusedSenderOfMailIsOneAlertAndMarksNobody() throws Exception {
+    void refusedSenderOfMailIsOneAlertThatPagesAtOnceAndMarksNobody() throws Exception {
         smtp.answer(".", "554 5.2.252 SendAsDenied");
         start("ann: {ways: [], receivers: [ann-mail]}", "bob: {ways: [], receivers: [bob-mail]}");
         notify("ann");
         notify("bob");
-        assertThat(awaitFailure("mail/service", "warning").getString("message"))
+        assertThat(awaitFailure("mail/service", "critical").getString("message"))
                 .contains("ann-mail, bob-mail", "SendAsDenied", "refuses the sender t@example.org: check from");
         assertNobodyIsMarked("ann", "bob");
     }
