@@ -7,6 +7,7 @@ import io.tocsin.store.kept.NoteStore;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.concurrent.CompletionStage;
 
 /** The notes on alerts in SQL. */
 final class SqlNotes implements NoteStore {
+    /** Later on, the same words are news: "still waiting for the vendor". */
+    private static final Duration RETRIED_WITHIN = Duration.ofMinutes(10);
+
     private static final String COLUMNS = "id, alert_id, cluster, alert_type, subject, at, author, verdict, message";
     private static final String SELECT = "SELECT " + COLUMNS + " FROM note";
     private static final String OF_KEY = " WHERE cluster = ? AND alert_type = ? AND subject = ?";
@@ -45,7 +49,8 @@ final class SqlNotes implements NoteStore {
             Optional<Note> repeated = StatementBatch.first(c, LAST, SqlNotes::note, note.alertId())
                     .filter(other -> other.author().equals(note.author())
                             && other.verdict() == note.verdict()
-                            && other.message().equals(note.message()));
+                            && other.message().equals(note.message())
+                            && other.at().plus(RETRIED_WITHIN).isAfter(note.at()));
             if (repeated.isPresent()) {
                 return repeated;
             }

@@ -1162,6 +1162,17 @@ abstract class StoreContract {
     }
 
     @Test
+    void sameWordsAreOneNoteInARetryAndTwoAfterAnHour() {
+        Life alert = life("main", "n1", 1, 1, AlertState.FIRING);
+        note("first", alert, 0, null, "still waiting");
+
+        assertThat(note("retry", alert, 20, null, "still waiting").map(Note::id))
+                .contains("first");
+        assertThat(note("later", alert, 3600, null, "still waiting").map(Note::id))
+                .contains("later");
+    }
+
+    @Test
     void notesOnAnAlertAreLimited() {
         Life alert = life("main", "n1", 1, 1, AlertState.FIRING);
         for (int i = 0; i < NoteStore.MOST_PER_ALERT; i++) {

@@ -19,7 +19,7 @@ public interface NoteStore {
 
     /**
      * Stores a note. Its time is moved past that of the last note of its key, so that the note written last is the newest even if
-     * the clocks of members differ. A note that only repeats the last one of its alert is not stored again.
+     * the clocks of members differ. A note that only repeats the last one of its alert within ten minutes is not stored again.
      *
      * @return the note as stored; empty if its alert has {@link #MOST_PER_ALERT} notes already
      */
