@@ -112,8 +112,7 @@ async function endSession() {
   try {
     await logOut();
   } catch (error) {
-    // a session that had already ended is no failure
-    if (session?.user) failedLogOut = { message: error.message, csrf: session.csrf };
+    failedLogOut = { message: error.message, csrf: session.csrf };
   }
   requestRender();
 }

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -98,17 +99,23 @@ final class Absences {
         return new Absence(UUID.randomUUID().toString(), person, begins, ends, createdBy);
     }
 
-    /** Stores an absence, and returns it with who gets the shifts and with the gaps that are left. */
+    /** Stores an absence unless the same one is stored, and returns it with who gets the shifts and with the gaps that are left. */
     Future<JsonObject> add(Absence absence, Instant now) {
+        Predicate<Absence> same = one -> one.person().equals(absence.person())
+                && one.until().equals(absence.until())
+                && (one.from().equals(absence.from()) || one.includes(now) && absence.includes(now));
         return change(now, all -> {
-                    if (notEnded(all, now).size() < MAX_ABSENCES && !all.contains(absence)) {
+                    if (notEnded(all, now).size() < MAX_ABSENCES && all.stream().noneMatch(same)) {
                         all.add(absence);
                     }
                 })
-                .compose(all -> all.contains(absence)
-                        ? preview(absence).map(OnCallJson.write(absence)::mergeIn)
-                        : Refusals.failed(
-                                Failure.CONFLICT, "there are " + MAX_ABSENCES + " absences already; end some"));
+                .compose(all -> all.stream()
+                        .filter(same)
+                        .findFirst()
+                        .map(stored -> preview(stored)
+                                .map(effects -> OnCallJson.write(stored).mergeIn(effects)))
+                        .orElseGet(() -> Refusals.failed(
+                                Failure.CONFLICT, "there are " + MAX_ABSENCES + " absences already; end some")));
     }
 
     /** Who would get the shifts of an absence, and the gaps that it would leave. Stores nothing. */

@@ -191,8 +191,10 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
                 ? failed(Failure.CONFLICT, "there are " + MAX_TAKEOVERS + " takeovers already; end some")
                 : older.require(List.of(Feature.OVERRIDES))
                         .compose(supported -> allowed(takeover.rota(), scope))
-                        .compose(allowed -> save(takeover))
-                        .map(saved -> encode(takeover));
+                        .compose(allowed -> TakeoverRequest.repeatedBy(takeover, onCall.takeovers())
+                                .map(Future::succeededFuture)
+                                .orElseGet(() -> save(takeover).map(takeover)))
+                        .map(stored -> encode(stored));
     }
 
     @Override

@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -47,6 +49,24 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
         String person = person(recipients, "person", RequestFields.text(body, "person", MAX_NAME, false), createdBy);
         Absences.requirePresent(recipients, person, new Duty(rota, startsAt, endsAt), times);
         return new Takeover(UUID.randomUUID().toString(), rota, person, startsAt, endsAt, createdBy, now);
+    }
+
+    /** The stored takeover that a new one only repeats, as the retry of a request does, with no later one in its way. */
+    static Optional<Takeover> repeatedBy(Takeover asked, Collection<Takeover> stored) {
+        List<Takeover> rivals = stored.stream()
+                .filter(one -> one.rota().equals(asked.rota())
+                        && one.startsAt().isBefore(asked.endsAt())
+                        && asked.startsAt().isBefore(one.endsAt()))
+                .toList();
+        return rivals.stream()
+                .filter(same -> same.person().equals(asked.person())
+                        && same.createdBy().equals(asked.createdBy())
+                        && same.endsAt().equals(asked.endsAt())
+                        && (same.startsAt().equals(asked.startsAt())
+                                || same.active(asked.updatedAt()) && asked.active(asked.updatedAt())))
+                .filter(same -> rivals.stream()
+                        .allMatch(other -> other == same || other.updatedAt().isBefore(same.updatedAt())))
+                .findFirst();
     }
 
     /** The rota that a request names, or means if the name is null or empty. */

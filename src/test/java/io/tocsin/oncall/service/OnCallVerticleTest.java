@@ -86,6 +86,30 @@ class OnCallVerticleTest {
     }
 
     @Test
+    void takeoverOrAbsenceThatIsAskedForAgainIsStoredOnce(Vertx vertx) {
+        MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
+        AtomicReference<Instant> now = new AtomicReference<>(NOW);
+        OnCall state = onCall();
+        vertx.deployVerticle(new OnCallVerticle(
+                        state, store, documents, Ownership.alone(null), now::get, ports.all.onCall()))
+                .await();
+
+        for (String person : List.of("bob", "bob", "ann", "bob")) {
+            now.set(now.get().plusSeconds(5));
+            requests.takeOver(JsonObject.of("until", "18:00", "created_by", person), AccountScope.ALL)
+                    .await();
+        }
+        assertThat(store.all()).extracting(Takeover::person).containsExactlyInAnyOrder("bob", "ann", "bob");
+
+        for (String until : List.of("18:00", "18:00", "19:00")) {
+            now.set(now.get().plusSeconds(5));
+            requests.addAbsence(JsonObject.of("until", until, "created_by", "ann"), AccountScope.ALL)
+                    .await();
+        }
+        assertThat(state.get().timeOff().absences()).hasSize(2);
+    }
+
+    @Test
     void storedTakeoverIsInForceAndAnsweredThoughItCannotBeReadAgain(Vertx vertx) {
         MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
         OnCall state = onCall();
