@@ -3,10 +3,13 @@
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { canAnswer, changeDuration, withdraw } from './alert-actions.js';
+import { actionState, canAnswer, changeDuration, withdraw } from './alert-actions.js';
 import { ACK_DURATIONS, dialogButtons, showDialog } from '../ui.js';
 
 /** @typedef {{id: string, state: string, incident?: ?{team_acks?: object[]}}} Alert */
+
+/** @type {?{id: string, reason: string}} the last withdrawal if it has failed, for the next try */
+let failed = null;
 
 /**
  * The buttons; nothing unless the alert is acknowledged, as a whole or for a team.
@@ -25,8 +28,11 @@ async function askToWithdraw(alert) {
     <p>${alert.state === 'acknowledged' ? 'The receivers of the alert are notified again, and its escalation resumes.'
     : 'Your team is notified again, and its escalation resumes. If you are in none of the affected teams, this applies to all of them.'}</p>
     <label class="field"><span class="visually-hidden">Reason</span>
-      <input name="reason" maxlength="4096" autocomplete="off" placeholder="Reason (optional)" autofocus></label>${dialogButtons('Withdraw')}`);
-  if (form) await withdraw(alert, String(form.get('reason')).trim());
+      <input name="reason" .value=${failed?.id === alert.id ? failed.reason : ''} maxlength="4096" autocomplete="off" placeholder="Reason (optional)" autofocus></label>${dialogButtons('Withdraw')}`);
+  if (!form) return;
+  const reason = String(form.get('reason')).trim();
+  await withdraw(alert, reason);
+  failed = 'error' in actionState(alert) ? { id: alert.id, reason } : null;
 }
 
 /** @param {Alert} alert */

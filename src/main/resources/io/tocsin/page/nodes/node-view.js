@@ -149,7 +149,7 @@ async function forget({ cluster, node }) {
   const by = await userName();
   const form = by && await showDialog('Forget this node?', html`
     <p>Tocsin removes <bdi>${node}</bdi> with its readings, and resolves its alerts. A node that is still scraped or probed comes back, so remove it from the configuration first.</p>
-    <label class="field">Reason (optional)<input name="message" maxlength="200" autofocus></label>${dialogButtons('Forget')}`);
+    <label class="field">Reason (optional)<input name="message" .value=${refusal?.node === node ? refusal.reason : ''} maxlength="200" autofocus></label>${dialogButtons('Forget')}`);
   if (!form) return;
   refusal = null;
   try {
@@ -158,7 +158,7 @@ async function forget({ cluster, node }) {
     invalidate('/api/v1/nodes');
     navigate('nodes');
   } catch (error) {
-    refusal = { cluster, node, message: `${capitalize(error.message)}.` };
+    refusal = { cluster, node, reason: form.get('message'), message: `${capitalize(error.message)}.` };
   }
   requestRender();
 }

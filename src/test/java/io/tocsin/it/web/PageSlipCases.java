@@ -297,6 +297,22 @@ class PageSlipCases {
     }
 
     @Test
+    void reasonOfAWithdrawalThatHasFailedIsOfferedAgain() {
+        String id = alert("withdrawn");
+        root.post("/api/v1/alerts/" + id + "/ack", new JsonObject());
+        open("alert/" + id, Browser.Look.WIDE);
+        page.route("**/unack", route -> route.abort());
+        button("unack").click();
+        page.locator("dialog [name=reason]").fill("I have to board");
+        page.locator("dialog [name=reason]").press("Enter");
+        assertThat(page.locator(".view-header [role=alert]")).isVisible();
+
+        button("unack").click();
+
+        assertThat(page.locator("dialog [name=reason]")).hasValue("I have to board");
+    }
+
+    @Test
     void pageOfALinkSurvivesASecondTapAndAReload() {
         String id = alert("linked");
         await().until(() -> !phone.received().isEmpty());
