@@ -13,6 +13,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,7 +39,8 @@ record SlackMentions(Map<String, String> ids, ReceiverServices services) {
         String text = message.getString("text");
         if (about.stream().anyMatch(SlackReceiver::plain)) {
             return message.put(
-                    "text", line(people.stream().filter(ids::containsKey).toList()) + text);
+                    "text",
+                    line(people.stream().filter(one -> idOf(one).isPresent()).toList()) + text);
         }
         // Slack shows blocks in place of the text
         return message.put(
@@ -52,8 +55,17 @@ record SlackMentions(Map<String, String> ids, ReceiverServices services) {
         return people.isEmpty()
                 ? ""
                 : people.stream()
-                        .map(one -> ids.containsKey(one) ? "<@" + ids.get(one) + ">" : SlackText.code(one, NAME))
+                        .map(one -> idOf(one).map(id -> "<@" + id + ">").orElse(SlackText.code(one, NAME)))
                         .collect(Collectors.joining(", ", "On call: ", "\n"));
+    }
+
+    /** The key may be written as {@code Ann}, unless that is another person. */
+    private Optional<String> idOf(String person) {
+        Set<String> known = services.onCall().get().settings().people().keySet();
+        return ids.keySet().stream()
+                .filter(key -> known.contains(key) ? key.equals(person) : key.equalsIgnoreCase(person))
+                .findFirst()
+                .map(ids::get);
     }
 
     private List<String> people(List<Notification> about) {

@@ -150,6 +150,14 @@ class SlackMentionsTest {
     }
 
     @Test
+    void nameInAnotherLetterCaseIsMentioned() throws Exception {
+        Receiver receiver = receiver("url: \"" + slack.url() + "\", mention: {Ann: U012ABC}");
+        sent(receiver.deliver(asking("db", "n1", 1, ChangeKind.FIRED)), Duration.ZERO);
+
+        assertThat(onCall(slack.messages().get(0))).isEqualTo("On call: <@U012ABC>");
+    }
+
+    @Test
     void receiverWithoutIdsNamesNobody() throws Exception {
         sent(receiver("url: \"" + slack.url() + "\"").deliver(asking("db", "n1", 1, ChangeKind.FIRED)), Duration.ZERO);
 
