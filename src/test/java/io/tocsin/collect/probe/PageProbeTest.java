@@ -386,7 +386,7 @@ class PageProbeTest {
     @CsvSource(delimiter = '|', textBlock = """
             method: GET, request_body: a    | p.method: GET sends no request_body
             method: HEAD, body_not: a       | p.body_not: cannot be checked, as the response to HEAD has no body
-            method: post                    | p.method: unknown method post
+            method: send                    | p.method: unknown method send
             body_not: "("                   | p.body_not: is not a valid regular expression
             json: {status: UP}              | p.json.status: is not a JSON pointer
             json: {/error: null}            | p.json./error: has no value

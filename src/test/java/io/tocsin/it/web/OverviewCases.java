@@ -120,7 +120,7 @@ class OverviewCases {
         try (Browser.Tab tab = Browser.open(tocsin.url())) {
             Page page = tab.page();
             assertThat(page.locator(".all-clear")).containsText("Tocsin watches 30 servers.");
-            assertThat(page.locator(".woken")).containsText(Pattern.compile("slack\\s+No alert sent"));
+            assertThat(page.locator(".woken")).containsText(Pattern.compile("slack\\s+No delivery is known"));
             assertThat(checkMarks(page)).hasCount(31);
             assertThat(tiles(page).nth(9)).containsText(Pattern.compile("Healthy: web-10\\s+40 %"));
             for (Browser.Look look : List.of(Browser.Look.PHONE, Browser.Look.WIDE)) {
