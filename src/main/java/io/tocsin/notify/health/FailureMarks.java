@@ -35,7 +35,7 @@ final class FailureMarks {
     /** Brings the mark of a method in line with its failure. */
     void follow(Failure failure) {
         Method method = failure.method();
-        if (failure.blame() == Blame.PERSON && method.problem() == null) {
+        if ((failure.blame() == Blame.PERSON || failure.blame() == Blame.SENDER) && method.problem() == null) {
             store(method, FAILS + failure.report().health().reason());
         } else if (failure.blame() == Blame.EVERYBODY && failure.explains(method.problem())) {
             store(method, null);

@@ -8,10 +8,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether the failure of a contact method belongs to its person or to its service, by comparing people. A refusal is the
@@ -49,7 +52,9 @@ final class FaultAttribution {
         PERSON,
         /** It shows in the check of the service. */
         SERVICE,
-        /** The same, as several people get the same refusal; the marks for it are lifted. */
+        /** The same for a mail server that refuses the account or its sender. The method is marked too, as its mail is lost for good. */
+        SENDER,
+        /** It shows in the check of the service, as several people get the same refusal; the marks for it are lifted. */
         EVERYBODY
     }
 
@@ -92,6 +97,14 @@ final class FaultAttribution {
                 .toList();
     }
 
+    /** The receivers of the failures that are blamed on the {@link Blame#SENDER}, as a new set. */
+    static Set<String> withRefusedSender(List<Failure> failures) {
+        return failures.stream()
+                .filter(one -> one.blame == Blame.SENDER)
+                .map(one -> one.method.receiver())
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
     /** A later delivery at the same service may mean that a failure is over, which only the next attempt can tell. */
     private static boolean stillFails(Use one, List<Use> uses, Instant now) {
         ReceiverReport report = one.streak.latest;
@@ -125,6 +138,12 @@ final class FaultAttribution {
         boolean suspect = suspects.contains(one);
         if (suspect && suspects.stream().anyMatch(other -> areRefusedAlike(one, other))) {
             return Blame.EVERYBODY;
+        }
+        if (suspect
+                && one.fault() == Fault.ACCOUNT
+                && one.method.service().equals("mail")
+                && !methods.hasOwnServer(one.method)) {
+            return Blame.SENDER;
         }
         if (one.method.problem() != null) {
             return Blame.PERSON;

@@ -84,7 +84,7 @@ final class ReceiverChecks {
                 services.add(method.service());
             }
         });
-        addMarks(checks, methods);
+        addMarks(checks, methods, FaultAttribution.withRefusedSender(failures));
         failingSince.keySet().retainAll(services);
         List<Failure> ofServices =
                 failures.stream().filter(one -> one.blame() != Blame.PERSON).toList();
@@ -92,9 +92,13 @@ final class ReceiverChecks {
         return checks;
     }
 
-    private static void addMarks(Map<String, Result> checks, ContactMethods methods) {
+    /** @param ofSender the marks that show in the check of their service instead */
+    private static void addMarks(Map<String, Result> checks, ContactMethods methods, Set<String> ofSender) {
         Set<String> unreachable = new HashSet<>();
         for (PersonWays person : methods.unreachable()) {
+            if (person.failing().keySet().stream().anyMatch(contact -> ofSender.contains(contact.receiver()))) {
+                continue;
+            }
             List<String> reasons = new ArrayList<>();
             person.failing().forEach((contact, problem) -> reasons.add(sentence(contact.receiver(), problem)));
             String error = person.name() + " cannot be reached: " + String.join("; ", reasons);
@@ -105,6 +109,7 @@ final class ReceiverChecks {
             // who has switched push off, and is reached otherwise, has no problem
             if (method.problem() != null
                     && !method.problem().equals(PersonWays.NO_DEVICE)
+                    && !ofSender.contains(method.receiver())
                     && !unreachable.contains(method.person().name())) {
                 String error = sentence(method.receiver(), method.problem());
                 checks.put(method.receiver(), Result.ofContact("method", Severity.WARNING, error));
@@ -136,16 +141,10 @@ final class ReceiverChecks {
                 + "): " + latest.report().health().reason()
                 + (cutOff.isEmpty() ? "" : "; nothing else reaches " + named(cutOff));
         // without their marks nobody stands in for these people, so the alert cannot wait
-        boolean lasts = failures.stream().anyMatch(one -> one.blame() == Blame.EVERYBODY || refusesTheSender(one));
+        boolean lifted = failures.stream().anyMatch(one -> one.blame() == Blame.EVERYBODY);
         boolean critical =
-                !cutOff.isEmpty() && (lasts || !since.plus(CRITICAL_AFTER).isAfter(now));
+                !cutOff.isEmpty() && (lifted || !since.plus(CRITICAL_AFTER).isAfter(now));
         return Result.ofContact("service", critical ? Severity.CRITICAL : Severity.WARNING, error);
-    }
-
-    /** A provider of SMS may report the same for a single number, so it gets the time to reach somebody else. */
-    private static boolean refusesTheSender(Failure failure) {
-        return failure.report().health().fault() == ReceiverHealth.Fault.ACCOUNT
-                && !WayKind.isWay(failure.method().receiver());
     }
 
     /** The people who are on call or were to be notified, and whom the failures leave without a method that works. */
@@ -158,8 +157,11 @@ final class ReceiverChecks {
                 .map(Method::person)
                 .filter(person -> needed.contains(person.name()))
                 .forEach(person -> people.put(person.name(), person));
+        Set<String> ofSender = FaultAttribution.withRefusedSender(failures);
         return people.values().stream()
-                .filter(person -> person.working().stream().anyMatch(one -> isAffected(one, failures, methods))
+                .filter(person -> (person.working().stream().anyMatch(one -> isAffected(one, failures, methods))
+                                || person.failing().keySet().stream()
+                                        .anyMatch(one -> ofSender.contains(one.receiver())))
                         && person.working().stream().allMatch(one -> isAffected(one, ofServices, methods)))
                 .map(PersonWays::name)
                 .toList();

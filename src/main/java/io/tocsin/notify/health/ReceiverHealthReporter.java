@@ -231,7 +231,14 @@ public final class ReceiverHealthReporter {
         ContactMethods present = methods.get();
         known.keySet().removeIf(name -> WayKind.isWay(name) && !present.has(name));
         forgetEndedFailures(present);
+        Set<String> refusedBefore = FaultAttribution.withRefusedSender(failures);
         failures = attribution.of(known, present, clock.instant());
+        // a delivery to one person shows that the server takes the sender again
+        failures.forEach(one -> refusedBefore.remove(one.method().receiver()));
+        refusedBefore.stream()
+                .filter(sends)
+                .flatMap(name -> present.find(name).stream())
+                .forEach(marks::works);
         failures.stream().filter(one -> sends.test(one.method().receiver())).forEach(one -> marks.follow(one));
         Stream<Method> working = known.values().stream()
                 .filter(report -> report.health().up())

@@ -286,14 +286,27 @@ class ContactFailuresTest {
     }
 
     @Test
-    void refusedSenderOfMailIsOneAlertThatPagesAtOnceAndMarksNobody() throws Exception {
+    void refusedSenderOfMailIsOneAlertAndOthersStandInUntilOneMailGetsThrough() throws Exception {
         smtp.answer(".", "554 5.2.252 SendAsDenied");
         start("ann: {ways: [], receivers: [ann-mail]}", "bob: {ways: [], receivers: [bob-mail]}");
         notify("ann");
         notify("bob");
-        assertThat(awaitFailure("mail/service", "critical").getString("message"))
+        assertThat(awaitFailure("mail/service", "warning").getString("message"))
                 .contains("ann-mail, bob-mail", "SendAsDenied", "refuses the sender t@example.org: check from");
-        assertNobodyIsMarked("ann", "bob");
+        for (String person : List.of("ann", "bob")) {
+            assertThat(status(person + "-mail").getString("problem")).contains("SendAsDenied");
+            assertThat(objects("/api/v1/oncall/people/" + person, "ways"))
+                    .anyMatch(way -> way.getString("problem") != null);
+        }
+        clock.advance(Duration.ofMinutes(5));
+        assertThat(awaitFailure("mail/service", "critical").getString("message"))
+                .contains("nothing else reaches ann, bob");
+
+        smtp.answer(".", "250 2.0.0 OK");
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(test("ann-mail").json().getBoolean("accepted")).isTrue();
+        clock.passing(Duration.ofSeconds(10)).until(() -> failures().isEmpty());
+        eventually(() -> assertNobodyIsMarked("ann", "bob"));
     }
 
     @Test
