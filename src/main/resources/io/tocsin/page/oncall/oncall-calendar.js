@@ -11,14 +11,14 @@ const COLOURS = 6;
 
 /**
  * The shifts of a rota, divided at its hand-overs.
- * @returns {{key: string, rota: string, person: string|null, from: string|null, until: string|null, override: boolean}[]} `from` is
+ * @returns {{key: string, rota: string, person: string|null, from: string|null, until: string|null, override?: {starts_at: string, ends_at: string}}[]} `from` is
  *   null for the running one, and `until` for one that goes on beyond the answer
  */
 export function shiftsOf(rota, takeovers) {
   const overrides = takeovers.filter((one) => one.rota === rota.name);
   return (rota.turns ?? rota.shifts).map(({ person, starts_at: from, ends_at: until }) => ({
     key: `${rota.name} ${person} ${until}`, rota: rota.name, person, from, until,
-    override: overrides.some((one) => one.person === person && Date.parse(one.ends_at) > (from ? Date.parse(from) : 0) && (!until || Date.parse(one.starts_at) < Date.parse(until))),
+    override: overrides.find((one) => one.person === person && Date.parse(one.ends_at) > (from ? Date.parse(from) : 0) && (!until || Date.parse(one.starts_at) < Date.parse(until))),
   }));
 }
 
@@ -49,7 +49,12 @@ export function calendar(shifts, options) {
 
 /** The bar of a short override has no room for a name, least of all on a phone. A screen reader has the label of the bar. */
 function overrideCaptions(shifts, monday, end) {
-  return shifts.filter(({ override, from, until }) => override && new Date(from ?? serverNow()) < end && (!until || new Date(until) > monday))
+  // an override within or beside a shift of the same person is only a part of its bar
+  return shifts.filter(({ override }) => override).map(({ person, from, until, override }) => ({
+    person,
+    from: Date.parse(override.starts_at) > (from ? Date.parse(from) : serverNow()) ? override.starts_at : from,
+    until: until && Date.parse(until) < Date.parse(override.ends_at) ? until : override.ends_at,
+  })).filter(({ from, until }) => new Date(from ?? serverNow()) < end && new Date(until) > monday)
     .map((shift) => html`<p class="small" aria-hidden="true">Override: <bdi>${shiftText(shift)}</bdi></p>`);
 }
 
