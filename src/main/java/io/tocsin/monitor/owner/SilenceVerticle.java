@@ -210,7 +210,8 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
                         Failure.CONFLICT,
                         Objects.requireNonNullElse(former.earlyEnd().by(), "somebody")
                                 + " has ended or replaced this silence at "
-                                + new TimeParser(zone.get(), clock.get()).text(former.endsAt()) + "; add a new one");
+                                + new TimeParser(zone.get(), clock.get()).text(former.endsAt())
+                                + "; look for its successor in the list of silences before you add a new one");
             }
             try {
                 return write(changes, former, scope);
