@@ -54,7 +54,9 @@ final class DefaultRouting {
             return Optional.empty();
         }
         RuleSet rules = site.withStandIns(
-                untested(replaceable, scenario), Compiled.RULES, untested(Compiled.RULES.rules(), scenario));
+                untested(replaceable, scenario),
+                Compiled.rules(),
+                untested(Compiled.rules().rules(), scenario));
         rules.prepare();
         return Optional.of(rules);
     }
@@ -103,7 +105,15 @@ final class DefaultRouting {
 
     /** About a dozen rules, which are kept for the life of the process. */
     private static final class Compiled {
-        static final RuleSet RULES = RuleSet.standIns(
-                new TreeMap<>(defaultFiles().collect(Collectors.toMap(file -> file, ShippedRules.texts()::get))));
+        private static RuleSet rules;
+
+        /** A class whose initializer has failed stays unusable, whereas this is tried again. */
+        static synchronized RuleSet rules() {
+            if (rules == null) {
+                rules = RuleSet.standIns(new TreeMap<>(
+                        defaultFiles().collect(Collectors.toMap(file -> file, ShippedRules.texts()::get))));
+            }
+            return rules;
+        }
     }
 }
