@@ -10,7 +10,7 @@ import { timeText } from '../planned-time.js';
 import { invalidate } from '../query-cache.js';
 import { requestRender } from '../render.js';
 import { serverNow } from '../server-clock.js';
-import { dialogButtons, showDialog } from '../ui.js';
+import { confirmed, dialogButtons, showDialog } from '../ui.js';
 import { userName } from '../user-name.js';
 
 const SHOW_RESULT_MS = 20_000;
@@ -112,12 +112,22 @@ export async function endSilence(id) {
 }
 
 /** Ends a silence, with the result for a form. */
-export async function expire(key, id) {
+async function expire(key, id) {
   if (!await userName() || sending.has(key)) return;
   await run(key, async () => {
     await endSilence(id);
     return { text: 'Silence expired' };
   });
+}
+
+/**
+ * The same if the user confirms that, as an ended silence cannot be brought back.
+ * @param {string} key of the form, for its result
+ * @param {string} id
+ * @param {string} about follows "the silence", to tell which
+ */
+export async function askToExpire(key, id, about) {
+  if (await confirmed('Expire this silence?', `The silence ${about} ends now, and its open alerts notify again.`, 'Expire')) await expire(key, id);
 }
 
 async function run(key, action) {
@@ -146,7 +156,7 @@ export function silencedNotice(key, alert) {
   const { kind, id, by, comment, until } = alert.suppression;
   return html`<div class="silence-form"><span>${capitalize(suppressionText(alert))}${comment ? `: ${comment}` : ''}</span>
     ${kind === 'silence' && mayChange('silence', { id }) ? html`${extendButton(key, id, until, `by ${by}`)}<button class="button" data-act="expire" ?disabled=${isSending(key)}
-      @click=${() => expire(key, id)}>Expire silence</button>` : nothing}
+      @click=${() => askToExpire(key, id, `by ${by}`)}>Expire silence</button>` : nothing}
     ${silenceResult(key)}</div>`;
 }
 

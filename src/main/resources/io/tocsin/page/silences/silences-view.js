@@ -8,7 +8,7 @@ import { pluralize } from '../format.js';
 import { iconLabel } from '../icons.js';
 import { timeText } from '../planned-time.js';
 import { cachedGet, noneText } from '../query-cache.js';
-import { expire, extendButton, isSending, silenceResult } from './silence-actions.js';
+import { askToExpire, extendButton, isSending, silenceResult } from './silence-actions.js';
 import { edit, newSilence } from './silence-form.js';
 import { matcherText } from './silence-matchers.js';
 import { loadingText } from '../ui.js';
@@ -62,7 +62,7 @@ function row(one) {
     <td class="right nowrap">${changes ? html`${extendButton('list', one.id, one.ends_at, matchersText(one))}
       <button class="button" data-act="edit" aria-label="Edit the silence ${matchersText(one)}" @click=${() => edit(one)}>Edit</button>
       <button class="button" data-act="expire" aria-label="Expire the silence ${matchersText(one)}"
-      ?disabled=${isSending('list')} @click=${() => expire('list', one.id)}>Expire</button>` : nothing}</td></tr>`;
+      ?disabled=${isSending('list')} @click=${() => askToExpire('list', one.id, matchersText(one))}>Expire</button>` : nothing}</td></tr>`;
 }
 
 /** Keyboard shortcuts of this view. */

@@ -224,17 +224,18 @@ class PageSlipCases {
         }
         open("silences", Browser.Look.WIDE);
         Locator buttons = page.locator("[data-act=expire][aria-label*=listed]");
-        // from now on the line with the result is above the list, so the next row takes exactly the place of the one
-        // that ends
         buttons.first().click();
+        page.locator("dialog .primary").click();
         assertThat(buttons).hasCount(2);
         BoundingBox place = aimAt(buttons.first());
         tap(place);
-        assertThat(buttons).hasCount(1);
-        assertThat(buttons).isDisabled();
+        assertThat(page.locator("dialog")).containsText("listed");
         tap(place);
         page.evaluate("letTimePass()");
-        assertThat(buttons).isEnabled();
+        assertThat(buttons).hasCount(2);
+        FleetBrowser.inspect(tab, "expire-question");
+        page.locator("dialog .primary").click();
+        assertThat(buttons).hasCount(1);
 
         assertThat(listed("silences", "silences", "listed"))
                 .extracting(one -> one.getString("state"))

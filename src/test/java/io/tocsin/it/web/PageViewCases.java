@@ -146,6 +146,7 @@ public class PageViewCases {
                     .contains("\"cluster=\\\"orders\\\"\"", "\"node=\\\"n3\\\"\"", "\"for\":\"2h\"");
             assertThat(Browser.barriers(page)).isEmpty();
             page.locator("[data-act=expire]").click();
+            page.locator("dialog .primary").click();
             assertThat(page.locator("[data-act=silence]")).isVisible();
             assertThat(own.commands()).last().isEqualTo("DELETE /api/v1/silences/s1?expired_by=ann");
             assertThat(tab.complaints()).isEmpty();
