@@ -238,7 +238,7 @@ public final class ReceiverHealthReporter {
         refusedBefore.stream()
                 .filter(sends)
                 .flatMap(name -> present.find(name).stream())
-                .forEach(marks::works);
+                .forEach(one -> marks.works(one));
         failures.stream().filter(one -> sends.test(one.method().receiver())).forEach(one -> marks.follow(one));
         Stream<Method> working = known.values().stream()
                 .filter(report -> report.health().up())
