@@ -6,14 +6,14 @@
 
 FROM debian:13-slim AS build
 # The runtime is made here, from Debian's JDK for the processor of the image: x86-64 or ARM64.
-RUN apt-get update && apt-get install -y --no-install-recommends openjdk-21-jdk-headless
+RUN apt-get update && apt-get install -y --no-install-recommends openjdk-25-jdk-headless
 ADD target/package/tocsin.tar.gz /opt/
 # A release has no compiled rules, as it must be reproducible. Without them in the jar, every new container would compile them.
 # The class archives halve the time of a start. They are valid only for this path, this runtime and this time of the jar.
 # That time is a whole second, because a copy to another stage may round it.
 RUN mv /opt/tocsin-* /opt/tocsin \
  && cd /opt/tocsin \
- && sh lib/make-runtime.sh "/usr/lib/jvm/java-21-openjdk-$(dpkg --print-architecture)" runtime \
+ && sh lib/make-runtime.sh "/usr/lib/jvm/java-25-openjdk-$(dpkg --print-architecture)" runtime \
  && mkdir -p /tmp/compiled/io/tocsin/evaluate/engine \
  && runtime/bin/java -XX:TieredStopAtLevel=1 -cp lib/tocsin.jar io.tocsin.evaluate.engine.ShippedRuleModule rules /tmp/compiled \
  && jar --update --file lib/tocsin.jar -C /tmp/compiled io \

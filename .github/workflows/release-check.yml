@@ -24,15 +24,24 @@ jobs:
       options: --init --shm-size 1g
     timeout-minutes: 90
     steps:
-      - name: Install the JDK, Maven and git
+      - name: Install git and a first Maven
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends binutils ca-certificates curl git maven openjdk-17-jdk-headless openssl procps unzip
+          apt-get install -y --no-install-recommends binutils ca-certificates curl git maven openssl procps unzip
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '25'
+      - uses: actions/setup-node@v6
+        with:
+          node-version: '26'
       - uses: actions/checkout@v5
         with:
           # The part upgrade builds the previous release from the history.
           fetch-depth: 0
           persist-credentials: false
+      - name: Install Maven
+        run: .ci/install-maven
       - name: Run one part
         run: |
           git config --global --add safe.directory '*'

@@ -30,8 +30,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           check-latest: true
+      - name: Install Maven
+        run: .ci/install-maven
       - name: Check that the tag names the version in pom.xml
         run: |
           version=$(mvn -B -q help:evaluate -Dexpression=project.version -DforceStdout)

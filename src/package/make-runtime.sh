@@ -4,10 +4,10 @@
 set -eu
 java=$1 runtime=$2
 
-# jdeps names the first line; the others are loaded by name: elliptic curves for TLS, DNS, JMX, zip files, formats of other
+# jdeps names the first line; the others are loaded by name: DNS, JMX, zip files, formats of other
 # languages, encodings, thread dumps by jcmd, and the server of docker/Echo.java
 modules=java.compiler,java.desktop,java.naming,java.net.http,java.scripting,java.security.jgss,java.sql,jdk.jfr,jdk.management,jdk.net,jdk.unsupported
-modules=$modules,jdk.crypto.ec,jdk.naming.dns,jdk.management.agent,jdk.zipfs,jdk.localedata,jdk.charsets,jdk.jcmd,jdk.httpserver
+modules=$modules,jdk.naming.dns,jdk.management.agent,jdk.zipfs,jdk.localedata,jdk.charsets,jdk.jcmd,jdk.httpserver
 # debug attributes stay: jlink would strip them before or after it generates classes, which differs from build to build
 "$java/bin/jlink" --add-modules "$modules" --output "$runtime" --no-header-files --no-man-pages --include-locales=en
 chmod u+w -R "$runtime"

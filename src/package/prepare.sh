@@ -28,7 +28,7 @@ sh src/package/copy-manual.sh "$out/manual"
 cp -r "$target/classes/META-INF/third-party" "$out/manual"
 cp "$target/tocsin-$version.cdx.json" "$out/manual/third-party/tocsin.cdx.json"
 
-"$java/bin/javac" --release 17 -d "$out/echo" docker/Echo.java
+"$java/bin/javac" -d "$out/echo" docker/Echo.java
 # the user of the image must be able to read these classes, whatever the umask of this build
 chmod -R a+rX "$out/echo"
 

@@ -1,14 +1,12 @@
-// Lints all scripts with ESLint, and checks the JSDoc types of those in src/main as "tsc --checkJs --strict" does. The scripts in
-// exempt.txt are left out. tsc's own command cannot do that, as it also reports on the files that a checked one imports.
+// Lints all scripts with ESLint, and checks the JSDoc types of those in src/main with tsc. The scripts in exempt.txt are left out.
+import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { basename, join } from 'node:path';
 import js from '@eslint/js';
 import { ESLint } from 'eslint';
 import globals from 'globals';
-import ts from 'typescript';
 
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const root = join(here, '../../..');
 
 function scriptsBelow(folder) {
@@ -40,27 +38,17 @@ async function lintProblems(scripts) {
   return (await eslint.loadFormatter()).format(await eslint.lintFiles(scripts));
 }
 
-function typeProblems(scripts) {
-  const program = ts.createProgram(scripts, {
-    allowJs: true,
-    checkJs: true,
-    strict: true,
-    noEmit: true,
-    types: [],
-    target: ts.ScriptTarget.ES2023,
-    module: ts.ModuleKind.ES2022,
-    moduleResolution: ts.ModuleResolutionKind.Bundler,
-    // the server adds the folder lib to the web UI, and its types are here
-    rootDirs: [join(root, 'src/main/resources/io/tocsin/page'), here],
-  });
-  const found = scripts.flatMap(path => ts.getPreEmitDiagnostics(program, program.getSourceFile(path)));
-  return ts.formatDiagnostics(found, ts.createCompilerHost({}));
+// tsc cannot leave out a file that a checked one imports, so its findings about the exempt ones are dropped
+function typeProblems(exempt) {
+  const tsc = spawnSync(join(here, 'node_modules/.bin/tsc'), ['--project', here, '--pretty', 'false'], { cwd: root, encoding: 'utf8', maxBuffer: Infinity });
+  if (tsc.status !== 0 && !tsc.stdout) return `tsc has failed: ${tsc.error ?? tsc.stderr}\n`;
+  return tsc.stdout.split(/^(?=\S)/m).filter(finding => !exempt.includes(basename(finding.split('(')[0]))).join('');
 }
 
 const exempt = readFileSync(join(here, 'exempt.txt'), 'utf8').split('\n').filter(line => line && !line.startsWith('#'));
 const all = scriptsBelow(join(root, 'src'));
 const linted = all.filter(path => !exempt.includes(basename(path)));
 const typed = linted.filter(path => path.startsWith(join(root, 'src/main')));
-const problems = listProblems(exempt, all) + await lintProblems(linted) + typeProblems(typed);
+const problems = listProblems(exempt, all) + await lintProblems(linted) + typeProblems(exempt);
 console.log(problems || `ESLint has passed ${linted.length} scripts, and TypeScript ${typed.length}.`);
 process.exitCode = problems ? 1 : 0;

@@ -15,11 +15,11 @@ container=(systemd-nspawn --quiet --register=no --keep-unit --link-journal=no)
 
 # Installs the oldest Java that Debian offers, and keeps the newest one for the update.
 prepare_base() {
-  [ -x "$base/usr/bin/apt-get" ] || debootstrap --variant=minbase bookworm "$base"
-  sed 's/ bookworm /-security bookworm-security /' "$base/etc/apt/sources.list" >"$base/etc/apt/sources.list.d/security.list"
+  [ -x "$base/usr/bin/apt-get" ] || debootstrap --variant=minbase trixie "$base"
+  sed 's/ trixie /-security trixie-security /' "$base/etc/apt/sources.list" >"$base/etc/apt/sources.list.d/security.list"
   "${container[@]}" --directory "$base" --console=pipe --bind-ro=/etc/hosts --bind-ro=/etc/apt/apt.conf.d sh -ec '
     export DEBIAN_FRONTEND=noninteractive
-    java=openjdk-17-jre-headless
+    java=openjdk-25-jre-headless
     apt-get update
     oldest=$(apt-cache madison $java | tail -n 1 | cut -d "|" -f 2 | tr -d " ")
     apt-get install -y --no-install-recommends systemd systemd-sysv dbus polkitd sudo curl jq procps adduser "$java=$oldest"

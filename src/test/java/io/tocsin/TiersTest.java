@@ -134,9 +134,7 @@ class TiersTest {
     void commandsTakeEachTagAndTheWorkflowEachPart() throws IOException {
         String release = Files.readString(Path.of(".ci/release"));
         assertThat(Path.of("pom.xml")).content().contains("<excludedGroups>slow</excludedGroups>");
-        assertThat(Path.of(".ci/run"))
-                .content()
-                .contains("mvn -B verify \"", "-Dgroups=slow -DexcludedGroups=release ");
+        assertThat(Path.of(".ci/run")).content().contains("mvn -B verify\n", "-Dgroups=slow -DexcludedGroups=release ");
         assertThat(release).contains("-Pall -Dgroups=release ");
 
         List<String> parts =

@@ -168,7 +168,6 @@ final class Caller {
                 field);
     }
 
-    /** The sender as one who answers a notification; {@code verified} says whether the way proves the name. */
     /** Who responds by a link. The response covers what the messages to its receiver have named. */
     Responder responder(AnswerLinks.Link link) {
         return new Responder(link.by(), true, Answer.Way.LINK, client, request, null, link.receiver());

@@ -273,8 +273,10 @@ public final class AlertJson {
                         .put("until", Times.text(suppression.until()));
     }
 
-    /** Null also for a kind that only a later version knows: the alert is then told rather than withheld. */
-    /** Reads what {@link #suppression(Suppression)} has written; null for null or an unknown kind. */
+    /**
+     * Reads what {@link #suppression(Suppression)} has written. Null for null, and for a kind that only a later version knows: the alert
+     * is then told rather than withheld.
+     */
     public static Suppression suppression(JsonObject json) {
         Suppression.Kind kind = json == null ? null : SUPPRESSION.find(json.getString("kind"));
         if (kind == null) {

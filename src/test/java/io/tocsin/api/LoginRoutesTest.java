@@ -380,7 +380,7 @@ class LoginRoutesTest {
             other.now = other.now.minusSeconds(1);
             assertThat(other.call(HttpMethod.GET, code, null, "Cookie", cookie).bodyAsString())
                     .as("the provider is asked for the code")
-                    .contains("the ID token of");
+                    .contains("does not confirm the log-in: invalid_grant");
         }
     }
 

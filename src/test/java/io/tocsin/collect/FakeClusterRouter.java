@@ -15,6 +15,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonArray;
 import java.time.Clock;
 import java.time.Instant;
@@ -52,7 +53,7 @@ public final class FakeClusterRouter {
     public Future<HttpServer> serve(Protocol protocol) {
         Routes routes = new Routes(vertx);
         return vertx.deployVerticle(new IntakeVerticle(protocol, routes, collector.clock()))
-                .compose(id -> vertx.createHttpServer()
+                .compose(id -> vertx.createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
                         .requestHandler(routes.behind((ctx, route) -> Future.succeededFuture(), collector.clock()))
                         .listen(0, "127.0.0.1"));
     }

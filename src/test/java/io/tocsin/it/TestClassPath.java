@@ -76,11 +76,11 @@ public final class TestClassPath {
         return jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** Compiles all sources of a folder for Java 17. */
+    /** Compiles all sources of a folder for Java 25. */
     public void compile(Path sources, Path into) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
-        List<String> options = List.of("--release", "17", "-proc:none", "-cp", path(), "-d", into.toString());
+        List<String> options = List.of("--release", "25", "-proc:none", "-cp", path(), "-d", into.toString());
         try (StandardJavaFileManager files = compiler.getStandardFileManager(diagnostics, Locale.ROOT, null);
                 Stream<Path> walk = Files.walk(sources)) {
             Files.createDirectories(into);

@@ -65,15 +65,13 @@ public record Terminal(
                 isTerminal("tocsin.in.terminal") ? System.in : null);
     }
 
-    /**
-     * The launcher checks each stream. Java only knows whether all are terminals, and from version 22 on not even that.
-     */
+    /** The launcher checks each stream. Java only knows whether both input and output are terminals. */
     private static boolean isTerminal(String property) {
         String value = System.getProperty(property);
         if (value != null) {
             return Boolean.parseBoolean(value);
         }
-        return System.console() != null && Runtime.version().feature() < 22;
+        return System.console() != null && System.console().isTerminal();
     }
 
     /** The command that starts this installation. The launcher of the Debian package names that of the service. */

@@ -4,6 +4,8 @@ import io.tocsin.model.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
@@ -64,8 +66,8 @@ public final class FactClasses extends ClassLoader {
     protected URL findResource(String path) {
         byte[] code = files.get(path);
         try {
-            return code == null ? null : new URL(PACKAGE, "", -1, path, new ClassFile(code));
-        } catch (MalformedURLException impossible) {
+            return code == null ? null : URL.of(new URI(PACKAGE, null, "/" + path, null), new ClassFile(code));
+        } catch (MalformedURLException | URISyntaxException impossible) {
             throw new IllegalStateException(path + " has no URL", impossible);
         }
     }

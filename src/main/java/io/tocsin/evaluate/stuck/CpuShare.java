@@ -16,9 +16,9 @@ final class CpuShare {
      */
     double sinceLastCall(Thread thread) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        long cpuNanos = threads.isThreadCpuTimeSupported() ? threads.getThreadCpuTime(thread.getId()) : -1;
+        long cpuNanos = threads.isThreadCpuTimeSupported() ? threads.getThreadCpuTime(thread.threadId()) : -1;
         long nanos = System.nanoTime();
-        ThreadInfo info = threads.getThreadInfo(thread.getId());
+        ThreadInfo info = threads.getThreadInfo(thread.threadId());
         boolean computes = info != null && info.getThreadState() == Thread.State.RUNNABLE && !info.isInNative();
         double share = computes && thread == last && cpuNanos >= 0
                 ? (double) (cpuNanos - lastCpuNanos) / Math.max(1, nanos - lastNanos)

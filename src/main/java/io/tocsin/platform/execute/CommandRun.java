@@ -56,11 +56,7 @@ public final class CommandRun {
      */
     public static void avoidSpawnHelper() {
         if (System.getProperty("os.name").equals("Linux")) {
-            // vfork copies no page tables, but Java 25 deprecates it
-            System.getProperties()
-                    .putIfAbsent(
-                            "jdk.lang.Process.launchMechanism",
-                            Runtime.version().feature() < 25 ? "VFORK" : "FORK");
+            System.getProperties().putIfAbsent("jdk.lang.Process.launchMechanism", "FORK");
         }
     }
 

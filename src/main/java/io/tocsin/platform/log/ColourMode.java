@@ -1,7 +1,6 @@
 package io.tocsin.platform.log;
 
 import java.io.Console;
-import java.lang.reflect.InvocationTargetException;
 import java.util.Locale;
 
 /** Whether the log is coloured, from the property {@value #PROPERTY}: {@code always}, {@code never} or {@code auto}. */
@@ -42,18 +41,8 @@ public enum ColourMode {
         };
     }
 
-    /** Since Java 22 a console may exist without a terminal; {@code isTerminal} then tells. */
     private static boolean terminal() {
         Console console = System.console();
-        if (console == null) {
-            return false;
-        }
-        try {
-            return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (NoSuchMethodException e) {
-            return true;
-        } catch (IllegalAccessException | InvocationTargetException e) {
-            return false;
-        }
+        return console != null && console.isTerminal();
     }
 }

@@ -31,7 +31,7 @@ class LauncherTerminalTest {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "script makes a terminal");
         Files.copy(PackagedJar.PROJECT.resolve("tocsin"), folder.resolve("tocsin"));
         Path java = Files.createDirectories(folder.resolve("jdk/bin")).resolve("java");
-        script(java, "if [ \"$1\" = -version ]; then echo 'version \"17.0.1\"'; else printf '%s\\n' \"$@\"; fi");
+        script(java, "if [ \"$1\" = -version ]; then echo 'version \"25.0.1\"'; else printf '%s\\n' \"$@\"; fi");
         jar("target");
     }
 
@@ -194,11 +194,11 @@ class LauncherTerminalTest {
 
     @Test
     void tooOldJavaIsAFailureWithoutAStackTrace() throws IOException {
-        Files.writeString(folder.resolve("jdk/release"), "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"11.0.2\"\n");
+        Files.writeString(folder.resolve("jdk/release"), "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"21.0.2\"\n");
         PackagedJar.Result result = run();
         assertThat(result.err())
                 .isEqualTo("tocsin: " + folder
-                        + "/jdk/bin/java is version 11; install Java 17 or later, or set JAVA_HOME\n");
+                        + "/jdk/bin/java is version 21; install Java 25 or later, or set JAVA_HOME\n");
         assertThat(result.code()).isEqualTo(2);
     }
 

@@ -64,7 +64,7 @@ class RecordingSpeedTest {
     private static long cpuNanos(Predicate<String> named) {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> named.test(thread.getName()) && thread != Thread.currentThread())
-                .mapToLong(thread -> Math.max(0, THREADS.getThreadCpuTime(thread.getId())))
+                .mapToLong(thread -> Math.max(0, THREADS.getThreadCpuTime(thread.threadId())))
                 .sum();
     }
 

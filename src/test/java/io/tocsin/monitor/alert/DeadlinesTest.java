@@ -45,15 +45,15 @@ class DeadlinesTest {
     /** An alert that is silenced for a week and changes with each reading has a new deadline each time. */
     @Test
     void replacedDeadlineTakesNoMemory() {
-        WeakReference<Instant> replaced = setInAWeek();
+        WeakReference<Object> replaced = setInAWeek();
         deadlines.set(MEMORY, MonitorFixture.at(15));
         Garbage.awaitFreed(replaced);
         assertThat(deadlines.next()).isEqualTo(MonitorFixture.at(15));
     }
 
-    private WeakReference<Instant> setInAWeek() {
+    private WeakReference<Object> setInAWeek() {
         Instant at = MonitorFixture.START.plus(Duration.ofDays(7));
         deadlines.set(MEMORY, at);
-        return new WeakReference<>(at);
+        return new WeakReference<>((Object) at);
     }
 }
