@@ -14,12 +14,13 @@ folder=$work/$version
 mkdir "$folder"
 cp -r "$checkout/rules" "$folder"
 rm "$folder/rules/README.md"
+mkdir "$folder/manual"
+(cd "$checkout" && grep -rl '^```drl' README.md docs | xargs cp -r --parents -t "$folder/manual" docs/cookbook docs/examples)
 ./record.sh "$jar" "$folder"
 ./store.py "$checkout" "$folder" "$database"
 jar --create --no-manifest --file "$version.zip" -C "$folder" .
 
 # the tests have shown that the release keeps all former names, so its own replace them
-java -cp "$jar" ../../java/io/tocsin/ClassSurface.java "$checkout/target/classes" >"$work/names.txt"
-java -cp "$jar" ../../java/io/tocsin/it/upgrade/PublicSurface.java "$checkout" >>"$work/names.txt"
+java -cp "$jar" ../../java/io/tocsin/it/upgrade/PublicSurface.java "$checkout" >"$work/names.txt"
 cp "$work/names.txt" names.txt
 ./addresses.py "$checkout"

@@ -70,7 +70,7 @@ public final class Releases {
         }
     }
 
-    /** The released names of one kind, which is {@code class}, {@code http}, {@code metrics} or {@code options}. */
+    /** The released names of one kind, which is {@code http}, {@code metrics} or {@code options}. */
     public static List<String> names(String kind) throws IOException {
         return Files.readAllLines(ARCHIVES.resolve("names.txt")).stream()
                 .filter(line -> line.startsWith(kind + " "))
