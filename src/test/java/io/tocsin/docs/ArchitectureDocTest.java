@@ -27,6 +27,9 @@ class ArchitectureDocTest {
     private static final Pattern PACKAGE_ON_PAGE = Pattern.compile("(?m)^\\*\\*`([a-z]+)`\\*\\* ");
     private static final Pattern PACKAGE_IN_COMMENT = Pattern.compile("\\{@code ([a-z]+(?:\\.[a-z]+)*)}");
     private static final Pattern ABOUT_IMPORTS = Pattern.compile("\\b[Ii]mports?\\b");
+    private static final Pattern DIAGRAM = Pattern.compile("(?s)```text(.*?)```");
+    private static final Pattern CLASS_IN_DIAGRAM = Pattern.compile("\\b([A-Z][a-z]\\w+)");
+    private static final Pattern ADDRESS_IN_DIAGRAM = Pattern.compile("(tocsin\\.[a-z.]+)");
     private static final Pattern TEST = Pattern.compile("`(\\w+IT)`");
 
     private static List<String> named(Pattern pattern, String text) {
@@ -72,6 +75,19 @@ class ArchitectureDocTest {
     void everyClassInTheCommentOfAPackageExists() throws IOException {
         List<String> named = namedInComments(CLASS_IN_COMMENT);
         assertThat(named).hasSizeGreaterThan(250);
+        assertClassesExist(named);
+    }
+
+    @Test
+    void everyClassAndAddressInTheDiagramExists() throws IOException {
+        String diagram = named(DIAGRAM, CodeBlocks.read(ARCHITECTURE)).getFirst();
+        assertClassesExist(named(CLASS_IN_DIAGRAM, diagram));
+        assertThat(named(ADDRESS_IN_DIAGRAM, diagram))
+                .isNotEmpty()
+                .isSubsetOf(named(ADDRESS_IN_DIAGRAM, CodeBlocks.read(SOURCES.resolve("bus/Address.java"))));
+    }
+
+    private static void assertClassesExist(List<String> named) throws IOException {
         try (Stream<Path> files = Files.walk(SOURCES)) {
             Set<String> present =
                     files.map(file -> file.getFileName().toString()).collect(Collectors.toSet());
