@@ -118,7 +118,7 @@ class ArchitectureTest {
         List<String> ours = new ArrayList<>(CORE.subList(CORE.indexOf(folder), CORE.size()));
         ours.addAll(
                 words(
-                        "model bus platform.call platform.settings evaluate.. oncall silence store store.kept store.outbox record monitor.port"));
+                        "model bus platform.call platform.json platform.settings evaluate.. oncall silence store store.kept store.outbox record monitor.port"));
         usesOnly(
                 folder,
                 ours.stream().map(name -> "." + name).toList(),
@@ -233,7 +233,7 @@ class ArchitectureTest {
             monitor.alert    | model                                  |                                         | the lifecycle is a pure function
             monitor.outage   | model evaluate.. silence monitor.alert monitor.registry monitor.coverage |                        | outages are found from alerts, which only rules and lifecycle change
             monitor.plan     | model oncall store.outbox              |                                         | who is told of a change is decided without SQL, threads and clock
-            monitor.simulate | model bus evaluate.. oncall silence monitor monitor.registry monitor.teams monitor.notifications store store.outbox | io.vertx.core.json           | runs monitors off line: no clock, no bus, no disk
+            monitor.simulate | model bus platform.json evaluate.. oncall silence monitor monitor.registry monitor.teams monitor.notifications store store.outbox | io.vertx.core.json           | runs monitors off line: no clock, no bus, no disk
             collect..        | model bus platform.. serve connect membership store store.kept | io.vertx.. io.micrometer.. io.netty.. com.. oshi.. javax.. | a source knows neither rules nor receivers
             """)
     void decidesWithoutTheRest(String area, String ours, String libraries, String reason) {
@@ -245,6 +245,10 @@ class ArchitectureTest {
         List<String> allowed = new ArrayList<>(List.of("java..", "io.tocsin." + area));
         if (!area.equals("model")) {
             allowed.addAll(List.of("org.slf4j..", "javax.net.."));
+        }
+        if (!List.of("model", "client").contains(area)) {
+            // a record declares its JSON, except in the client jar, whose users need not have these annotations
+            allowed.add("com.fasterxml.jackson.annotation");
         }
         ours.forEach(name -> allowed.add("io.tocsin" + name));
         allowed.addAll(libraries);
