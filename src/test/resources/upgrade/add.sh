@@ -23,4 +23,3 @@ jar --create --no-manifest --file "$version.zip" -C "$folder" .
 # the tests have shown that the release keeps all former names, so its own replace them
 java -cp "$jar" ../../java/io/tocsin/it/upgrade/PublicSurface.java "$checkout" >"$work/names.txt"
 cp "$work/names.txt" names.txt
-./addresses.py "$checkout"

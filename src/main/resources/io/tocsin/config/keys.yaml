@@ -430,7 +430,7 @@ configuration:
           tls:
             type: flag
             about: "with https or tcp: PEM files; servers are always verified. A tcp probe uses TLS if this is set, also to
-              just true. See ./tocsin help sources#certificates"
+              just true. See ./tocsin help reference/probes#certificates"
             include: [tls_client]
       scrape:
         about: Prometheus endpoints that this process scrapes, by the name of the job; see ./tocsin help prometheus#scrape-exporters.

@@ -2,7 +2,6 @@ package io.tocsin.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.docs.ReleasedAddressesTest;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
@@ -66,7 +65,6 @@ class ManualRoutesTest {
                 .isEmpty();
         try (Stream<Path> files = Files.walk(Path.of("docs"))) {
             assertThat(files.map(Path::toString).filter(file -> file.endsWith(".md")))
-                    .filteredOn(file -> !ReleasedAddressesTest.hasMoved(Path.of(file)))
                     .map(file -> file.substring("docs/".length(), file.length() - ".md".length()))
                     .hasSizeGreaterThan(200)
                     .isSubsetOf(fetched.keySet());

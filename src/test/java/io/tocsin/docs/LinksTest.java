@@ -2,6 +2,7 @@ package io.tocsin.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Releases;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,12 +12,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every page and heading of the documentation that pages, settings and messages refer to exists. */
@@ -24,7 +27,6 @@ class LinksTest {
     private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$");
     private static final Pattern LINK = Pattern.compile("](?:\\(|: )([^)\\s]+)|(?:href|src)=\"([^\"]+)\"");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
-    private static final Pattern FORMER_ANCHOR = Pattern.compile("(?<!`)<a id=\"([^\"]+)\"></a>");
 
     private static final Pattern MENTION = Pattern.compile("docs/(?!runbooks/x\\.md)[\\w/-]+\\.md(#[\\w-]+)?");
 
@@ -50,16 +52,15 @@ class LinksTest {
         return CODE.matcher(CodeBlocks.read(page)).replaceAll("");
     }
 
-    /** The anchors that GitHub gives to the headings of a page, and those that the page keeps for old links. */
-    static Set<String> anchors(Path page) {
-        Stream<String> former = FORMER_ANCHOR.matcher(prose(page)).results().map(anchor -> anchor.group(1));
-        Stream<String> present = HEADING.matcher(prose(page))
+    /** The anchors that GitHub gives to the headings of a page. */
+    private static Set<String> anchors(Path page) {
+        return HEADING.matcher(prose(page))
                 .results()
                 .map(heading -> heading.group(1)
                         .toLowerCase(Locale.ROOT)
                         .replaceAll("[^\\p{L}\\p{N} _-]", "")
-                        .replace(' ', '-'));
-        return Stream.concat(former, present).collect(Collectors.toSet());
+                        .replace(' ', '-'))
+                .collect(Collectors.toSet());
     }
 
     @Test
@@ -138,6 +139,20 @@ class LinksTest {
         assertLeadsSomewhere(place, Path.of("docs"), Path.of("docs")::resolve);
     }
 
+    /** Users keep their rule folders through an upgrade, and the alerts of those rules link to these runbooks. */
+    @ParameterizedTest
+    @FieldSource("io.tocsin.Releases#ALL")
+    void runbooksThatReleasedRulesNameStay(String release) {
+        assertThat(below(Releases.rules(release).toString(), "")
+                        .filter(Files::isRegularFile)
+                        .flatMap(file -> MENTION.matcher(CodeBlocks.read(file)).results())
+                        .map(MatchResult::group)
+                        .filter(place -> place.startsWith("docs/runbooks/"))
+                        .distinct())
+                .isNotEmpty()
+                .allSatisfy(runbook -> assertLeadsSomewhere(runbook, Path.of(release), Path::of));
+    }
+
     @Test
     void pagesAboutRestoringNameTheDataFolderOfTheService() throws IOException {
         String unit = Files.readString(Path.of("src/package/tocsin.service"));
@@ -158,19 +173,10 @@ class LinksTest {
                 .collect(Collectors.toSet());
         assertThat(below("docs", ".md"))
                 .filteredOn(page -> !page.equals(index) && !page.startsWith("docs/runbooks"))
-                .filteredOn(page -> !ReleasedAddressesTest.hasMoved(page))
                 .hasSizeGreaterThan(20)
                 .filteredOn(page -> !reached.contains(page))
                 .as("pages that neither the index nor one of its overviews links to")
                 .isEmpty();
-    }
-
-    @Test
-    void noPageLinksToOneThatHasMoved() throws IOException {
-        assertThat(pages())
-                .allSatisfy(page -> assertThat(linkedPages(page))
-                        .as("links in %s", page)
-                        .noneMatch(ReleasedAddressesTest::hasMoved));
     }
 
     private static Stream<Path> linkedPages(Path page) {

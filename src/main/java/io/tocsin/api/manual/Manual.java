@@ -39,8 +39,7 @@ public final class Manual {
     public record Hit(String page, String title, Optional<ManualPage.Section> section, String excerpt) {}
 
     /**
-     * A page, a file that one links to, or the list of a folder. The name of a page that has {@linkplain ManualPage#movedTo moved} gives
-     * the page that has replaced it.
+     * A page, a file that one links to, or the list of a folder.
      *
      * @param name such as {@code guides/silence} or {@code runbooks/}; a path such as {@code docs/guides/silence.md} works too
      * @return empty if the manual has nothing of that name
@@ -50,7 +49,6 @@ public final class Manual {
         return Optional.ofNullable(paths().get(wanted))
                 .filter(path -> !path.startsWith(PICTURES))
                 .map(Manual::read)
-                .map(page -> page.movedTo().map(paths()::get).map(Manual::read).orElse(page))
                 .or(() ->
                         wanted.contains("/") ? folder(wanted.endsWith("/") ? wanted : wanted + "/") : Optional.empty());
     }
@@ -105,7 +103,6 @@ public final class Manual {
                         .filter(path ->
                                 path.endsWith(".md") && (path.startsWith("docs/") || path.startsWith("docker/")))
                         .map(Manual::read)
-                        .filter(page -> page.movedTo().isEmpty())
                         .toList()));
             }
             return index.orElseThrow();
@@ -130,7 +127,6 @@ public final class Manual {
         }
         Stream<String> lines = below.stream()
                 .map(file -> read(file.getValue()))
-                .filter(page -> page.movedTo().isEmpty())
                 .map(page -> "* [" + page.title() + "](/" + page.path() + ")\n")
                 .sorted(String.CASE_INSENSITIVE_ORDER);
         String last = name.substring(name.lastIndexOf('/', name.length() - 2) + 1, name.length() - 1);

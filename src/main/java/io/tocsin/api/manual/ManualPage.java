@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.commonmark.node.Emphasis;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.HardLineBreak;
 import org.commonmark.node.Heading;
@@ -33,8 +32,6 @@ public record ManualPage(String path, String markdown) {
     /** A picture with a width, for which Markdown has no syntax. */
     private static final Pattern SIZED_PICTURE =
             Pattern.compile("<img src=\"([^\"]++)\" width=\"\\d++\" alt=\"([^\"]*+)\">");
-
-    private static final Pattern MOVED = Pattern.compile("# [^\\n]++\\s++This page has moved to \\[");
 
     /**
      * A heading below the title.
@@ -95,27 +92,10 @@ public record ManualPage(String path, String markdown) {
                 .toList();
     }
 
-    /**
-     * The present anchor of the section to which a link leads.
-     *
-     * @param anchor that of a heading, or a {@linkplain FormerAnchor former one}
-     * @return an empty text for the title, which stands for the whole page; nothing if the page has no such anchor
-     */
-    public Optional<String> presentAnchor(String anchor) {
+    /** Whether the page has a heading with this anchor, which may be its title. */
+    public boolean hasHeading(String anchor) {
         return below(document(), Heading.class).stream()
-                .filter(heading -> section(heading).anchor().equals(anchor)
-                        || below(heading, FormerAnchor.class).stream()
-                                .anyMatch(former -> former.name().equals(anchor)))
-                .map(heading -> heading.getLevel() == 1 ? "" : section(heading).anchor())
-                // a section may have the words of the title
-                .reduce((first, next) -> first.isEmpty() ? next : first);
-    }
-
-    /** The name of the page that has replaced this one, if its text begins with "This page has moved to" and a link. */
-    public Optional<String> movedTo() {
-        return MOVED.matcher(markdown).lookingAt()
-                ? links().stream().findFirst().map(Reference::page)
-                : Optional.empty();
+                .anyMatch(heading -> section(heading).anchor().equals(anchor));
     }
 
     static Section section(Heading heading) {
@@ -153,12 +133,6 @@ public record ManualPage(String path, String markdown) {
         Map<Node, String> ids = new IdentityHashMap<>();
         below(document, Heading.class)
                 .forEach(heading -> ids.put(heading, section(heading).anchor()));
-        for (FormerAnchor former : below(document, FormerAnchor.class)) {
-            // an element has only one id, so each further one gets an empty element within the heading
-            Node marker = new Emphasis();
-            former.insertBefore(marker);
-            ids.put(marker, former.name());
-        }
         return Markdown.html(document, ids);
     }
 
@@ -206,7 +180,6 @@ public record ManualPage(String path, String markdown) {
     /** The tree, with the little HTML of the manual as Markdown. Comments are left out, and so are diagrams, which only GitHub draws. */
     Node document() {
         Node document = Markdown.parse(markdown);
-        FormerAnchor.attachToHeadings(document);
         for (Node node : below(document, Node.class)) {
             if (node instanceof HtmlInline html && html.getLiteral().equals("<br>")) {
                 node.insertBefore(new HardLineBreak());

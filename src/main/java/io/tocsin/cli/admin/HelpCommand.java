@@ -96,8 +96,7 @@ public final class HelpCommand extends Subcommand {
     private int print(ManualPage page, String anchor) {
         List<String> anchors =
                 page.sections().stream().map(ManualPage.Section::anchor).toList();
-        Optional<String> present = page.presentAnchor(anchor);
-        if (!anchor.isEmpty() && present.isEmpty()) {
+        if (!anchor.isEmpty() && !page.hasHeading(anchor)) {
             throw Exit.negative("the page " + page.name() + " has no section " + Text.clean(Text.cut(anchor, 60))
                     + (anchors.isEmpty() ? "" : DidYouMean.hint(anchor, anchors)));
         }
@@ -106,7 +105,8 @@ public final class HelpCommand extends Subcommand {
                         .put("page", page.name())
                         .put("title", page.title())
                         .put("markdown", page.markdown()),
-                () -> page.lines(present.orElse(""), this::typed).forEach(this::print));
+                () -> page.lines(anchors.contains(anchor) ? anchor : "", this::typed)
+                        .forEach(this::print));
         if (terminal.outIsTerminal() && !output.json()) {
             reply.note("");
             reply.note("./tocsin help NAME prints a page that is named in [brackets].");

@@ -26,32 +26,12 @@ class ManualPageTest {
     }
 
     @Test
-    void formerAnchorLeadsToTheHeadingBelowItOrElseToItsSection() {
-        ManualPage page = new ManualPage("docs/orders.md", """
-                <a id="old-title"></a>
-                # Orders
+    void anchorsAreThoseOfTheTitleAndTheHeadings() {
+        ManualPage page = new ManualPage("docs/orders.md", "# Orders\n\n## Too late\n\nLost ones.\n");
 
-                <a id="a"></a>
-                <a id="b"></a>
-
-                <a id="c"></a>
-                ## Late
-
-                <a id="d"></a>
-
-                * <a id="e"></a>Wait.
-
-                ## Lost
-                """);
-
-        assertThat(page.presentAnchor("old-title")).contains("");
-        assertThat(page.presentAnchor("f")).isEmpty();
-        for (String anchor : "a b c d e late".split(" ")) {
-            assertThat(page.presentAnchor(anchor)).as(anchor).contains("late");
-            assertThat(page.html("")).containsOnlyOnce(" id=\"" + anchor + "\"");
-        }
-        assertThat(page.lines("", name -> name))
-                .extracting(ManualPage.Line::text)
-                .containsExactly("# Orders", "", "## Late", "", "*  Wait.", "", "## Lost");
+        assertThat(page.hasHeading("orders")).isTrue();
+        assertThat(page.hasHeading("too-late")).isTrue();
+        assertThat(page.hasHeading("lost-ones")).isFalse();
+        assertThat(page.html("")).containsOnlyOnce(" id=\"too-late\"");
     }
 }

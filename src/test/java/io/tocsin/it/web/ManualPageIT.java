@@ -74,7 +74,7 @@ class ManualPageIT {
         page.locator(".manual td a:has-text('redis_logins_refused')").click();
         assertThat(page.locator("[data-section=redis_logins_refused]")).isInViewport();
 
-        page.navigate(address + "#/manual/reference/node-labels?section=when-sources-disagree");
+        page.navigate(address + "#/manual/guides/labels?section=share-a-server-between-two-teams");
         assertThat(page.locator("[data-section=share-a-server-between-two-teams]"))
                 .isInViewport();
 
