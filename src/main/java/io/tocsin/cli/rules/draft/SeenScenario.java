@@ -1,22 +1,17 @@
 package io.tocsin.cli.rules.draft;
 
-import io.tocsin.cli.rules.tune.ReadingsYaml;
+import io.tocsin.cli.rules.tune.CaseWriter;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Reading;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Telemetry;
-import io.tocsin.model.Text;
 import io.tocsin.record.Excerpt;
 import io.tocsin.record.MetricExcerpt;
 import io.tocsin.record.ReadingSelection;
 import io.tocsin.replay.ReplayedAlert;
-import io.tocsin.scenario.ScenarioFault;
-import io.tocsin.scenario.ScenarioReader;
 import io.tocsin.scenario.ScenarioRunner;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Comparator;
@@ -165,32 +160,18 @@ final class SeenScenario {
         }
         Instant begin =
                 Collections.max(List.of(one.from, readings.get(0).receivedAt())).truncatedTo(ChronoUnit.SECONDS);
-        ReadingsYaml yaml = new ReadingsYaml();
-        String items = yaml.items(readings, begin, one.excerpt.header().defaultTtl(), exact);
-        ZoneId zone = one.excerpt.header().zone();
-        return "- name: " + yaml.text(name) + "\n  begins: " + begin + "\n"
-                + (zone.normalized().equals(ZoneOffset.UTC) ? "" : "  zone: " + yaml.text(zone.getId()) + "\n")
-                + "  readings:\n" + items
-                + "  timeline:\n  - at: "
-                + Text.duration(
-                        Duration.between(begin, one.until).plusSeconds(1).withNanos(0)) + "\n    expect:\n      "
-                + (one.subject == null ? "does_not_fire" : "fires") + ": [{alert_type: " + yaml.text(one.type)
-                + (one.subject == null ? "" : ", subject: " + yaml.text(one.subject)) + "}]\n";
+        CaseWriter writer = new CaseWriter(one.excerpt.header(), readings, begin, exact, true);
+        Instant end = one.until.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+        String type = writer.redacted(one.type);
+        return writer.item(
+                writer.redacted(name),
+                one.subject == null
+                        ? writer.expect(null, end, "does_not_fire", type, null, null)
+                        : writer.expect(null, end, "fires", type, writer.redacted(one.subject), null));
     }
 
     private boolean passes(String item) {
-        try {
-            return item != null
-                    && item.length() <= MAX_CASE
-                    && runner.run(
-                                    "draft",
-                                    ScenarioReader.read("draft", file(List.of(item)))
-                                            .cases()
-                                            .get(0))
-                            .passed();
-        } catch (ScenarioFault noValidCase) {
-            return false;
-        }
+        return item != null && item.length() <= MAX_CASE && CaseWriter.passes(runner, file(List.of(item)));
     }
 
     /** The text of a file with some cases. */

@@ -12,8 +12,6 @@ import io.tocsin.model.ZonedFormat;
 import io.tocsin.record.Excerpt;
 import io.tocsin.replay.ReplayEngine;
 import io.tocsin.replay.ReplayOutcome;
-import io.tocsin.scenario.Scenario;
-import io.tocsin.scenario.ScenarioFault;
 import io.tocsin.scenario.ScenarioFile;
 import io.tocsin.scenario.ScenarioReader;
 import io.tocsin.scenario.ScenarioRunner;
@@ -24,10 +22,8 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Cuts the readings behind an alert into a guard. It plays ever larger and more exact cuts under the rules that raised the alert,
@@ -208,10 +204,8 @@ public final class GuardCutter {
 
     /** Some readings as a scenario. */
     private final class Cut {
-        private final SensitiveValues sensitive = new SensitiveValues(redact);
+        private final CaseWriter writer;
         private final Instant begin;
-        private final String readings;
-        private final String clusters;
         private final String subject;
 
         /** Whether the readings also raise an earlier alert of the same key, which the guard is not about. */
@@ -220,22 +214,15 @@ public final class GuardCutter {
         private final ZoneId zone = Firing.named(excerpt.header().zone());
 
         private Cut(List<Telemetry> some, Instant begin, boolean exact, boolean withTopology) {
-            GuardText text = new GuardText(begin, exact);
-            some.forEach(one -> text.add(one, excerpt.header().defaultTtl(), sensitive));
-            Topology topology = withTopology ? excerpt.header().topologies().get(alert.cluster()) : null;
+            this.writer = new CaseWriter(excerpt.header(), some, begin, exact, redact);
             this.begin = begin;
-            this.readings = text.readings();
-            this.clusters = topology == null
-                    ? ""
-                    : "  clusters: "
-                            + GuardText.value(Map.of(
-                                    sensitive.derived(alert.cluster()),
-                                    new TreeMap<>(sensitive.check(
-                                            Map.of("nodes", topology.nodes(), "quorum", topology.quorum())))))
-                            + "\n";
+            Topology topology = excerpt.header().topologies().get(alert.cluster());
+            if (withTopology && topology != null) {
+                writer.declare(alert.cluster(), topology);
+            }
             this.firesBefore =
                     Firing.in(outcome, alert.key(), begin, alert.since().minus(JUST_BEFORE)) != null;
-            this.subject = sensitive.derived(alert.subject());
+            this.subject = writer.redacted(alert.subject());
         }
 
         private boolean playsTheSame() {
@@ -250,7 +237,7 @@ public final class GuardCutter {
                                                     : "")
                                             + expect(firing.at().plus(TOLERANCE), "fires", null)
                                             + expect(worst, "fires", firing.worst())
-                                            + (until.isAfter(worst) ? "  - at: " + after(until) + "\n" : "")))
+                                            + (until.isAfter(worst) ? writer.entry(until) : "")))
                     && passes(then, text("", expect(until, "fires", firing.worst())));
         }
 
@@ -266,7 +253,7 @@ public final class GuardCutter {
                     series,
                     count,
                     passes,
-                    sensitive.found(),
+                    writer.sensitive(),
                     notes);
         }
 
@@ -279,44 +266,16 @@ public final class GuardCutter {
             return "description: the readings behind alert " + alert.id() + ", which was " + (noise ? "noise" : "real")
                     + "\n"
                     + "guard: true\n" + mark
-                    + "cases:\n- name: " + GuardText.value(name()) + "\n"
-                    + "  begins: " + begin + "\n"
-                    + (zone.getId().equals("UTC") ? "" : "  zone: " + GuardText.value(zone.getId()) + "\n")
-                    + clusters
-                    + "  readings:\n" + readings
-                    + "  timeline:\n" + timeline;
+                    + "cases:\n" + writer.item(name(), timeline);
         }
 
         private String expect(Instant at, String list, Severity severity) {
-            Map<String, Object> item = new LinkedHashMap<>();
-            item.put("alert_type", alert.alertType());
-            item.put("subject", subject);
-            if (severity != null) {
-                item.put("severity", severity.wire());
-            }
-            return "  - at: " + after(at) + "\n    expect:\n"
-                    + (firesBefore ? "      from: " + after(alert.since()) + "\n" : "")
-                    + "      " + list + ": [" + GuardText.value(item) + "]\n";
-        }
-
-        /** The time since the beginning, rounded up to a second. */
-        private String after(Instant at) {
-            return Text.duration(Duration.ofSeconds(Math.max(
-                    0, Duration.between(begin, at).plusNanos(999_999_999).toSeconds())));
+            return writer.expect(firesBefore ? alert.since() : null, at, list, alert.alertType(), subject, severity);
         }
 
         private boolean passes(RuleSet rules, String text) {
-            if (text.getBytes(StandardCharsets.UTF_8).length > ScenarioReader.MAX_FILE_BYTES - 100) {
-                return false;
-            }
-            try {
-                Scenario scenario = ScenarioReader.read("guard", text);
-                return new ScenarioRunner(rules)
-                        .run(scenario.file(), scenario.cases().get(0))
-                        .passed();
-            } catch (ScenarioFault noValidScenario) {
-                return false;
-            }
+            return text.getBytes(StandardCharsets.UTF_8).length <= ScenarioReader.MAX_FILE_BYTES - 100
+                    && CaseWriter.passes(new ScenarioRunner(rules), text);
         }
     }
 }

@@ -9,7 +9,8 @@
  *   <li>{@link Tuner} replays alerts under each {@link RuleVariant} that {@link Variants} proposes. {@link Effects} collects
  *       what one of them changes, and {@link TuningReport} chooses the advice. {@link RuleFileDiff} writes the diff.
  *   <li>{@link GuardCutter} finds the smallest of the {@link GuardReadings} that raise an alert in the same way.
- *       {@link GuardText} writes them as a scenario, and {@link SensitiveValues} finds what should not be committed.
+ *   <li>{@link CaseWriter} writes readings as a case of a scenario, also for {@code try --save}. {@link ReadingsYaml} has their
+ *       notation, and {@link SensitiveValues} finds what should not be committed.
  * </ul>
  */
 package io.tocsin.cli.rules.tune;
