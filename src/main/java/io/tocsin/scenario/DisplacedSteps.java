@@ -1,8 +1,6 @@
 package io.tocsin.scenario;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.routes.FallbackWarning;
@@ -12,10 +10,8 @@ import io.tocsin.model.Escalation;
 import io.tocsin.model.Finding;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.ClusterMonitor;
-import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.oncall.Recipients;
 import java.time.Duration;
@@ -41,7 +37,6 @@ public final class DisplacedSteps {
 
     private static final Duration FOLLOWED_FOR = Duration.ofDays(1);
     private static final int MOST_LEVELS = 40;
-    private static final RuleRef ASSUMED = new RuleRef("a sample", "(built in)", 0);
 
     private final RuleSet rules;
     private final ClusterSimulator simulator;
@@ -103,11 +98,9 @@ public final class DisplacedSteps {
         Set<String> receivers = new HashSet<>(rules.routedReceivers());
         rules.routes().rows().forEach(row -> receivers.addAll(row.target().names()));
         receivers.add(FallbackWarning.ROTA + Recipients.NEXT);
-        try (ClusterSimulator simulator = new ClusterSimulator(rules.withoutExceptions())) {
-            SessionSettings session =
-                    new SessionSettings(cluster, null, FOLLOWED_FOR, FOLLOWED_FOR, new SeriesLimit(1), ZoneOffset.UTC);
-            simulator.open(new MonitorSettings(session, receivers), START);
-            simulator.monitor().assume(new Standing(sample, ASSUMED, List.of(), 0), START);
+        try (ClusterSimulator simulator =
+                ClusterSimulator.forSample(rules, cluster, receivers, ZoneOffset.UTC, START)) {
+            simulator.assume(sample, START);
             DisplacedSteps trial = new DisplacedSteps(rules, simulator);
             simulator.monitor().openAlerts().stream()
                     .filter(alert -> alert.alertType().equals(sample.alertType()))

@@ -2,14 +2,23 @@ package io.tocsin.monitor.simulate;
 
 import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.SeriesLimit;
+import io.tocsin.evaluate.SessionSettings;
+import io.tocsin.model.Finding;
 import io.tocsin.model.Life;
+import io.tocsin.model.RuleRef;
+import io.tocsin.model.Standing;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.store.ClusterSnapshot;
 import io.tocsin.store.StoredForm;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -19,6 +28,11 @@ import java.util.function.Predicate;
  * For one thread.
  */
 public final class ClusterSimulator implements AutoCloseable {
+    private static final RuleRef ASSUMED = new RuleRef("route test", "(built in)", 0);
+
+    /** Nothing about a sample expires within this time. */
+    private static final Duration SAMPLE_LASTS = Duration.ofDays(1);
+
     private RuleSet rules;
     private final SimulatedStore store = new SimulatedStore();
     private final Map<String, String> earlierFaults = new TreeMap<>();
@@ -28,6 +42,16 @@ public final class ClusterSimulator implements AutoCloseable {
     /** With an empty store and no monitor yet. */
     public ClusterSimulator(RuleSet rules) {
         this.rules = rules;
+    }
+
+    /** Opens an empty cluster in which a sample alert can be followed for a day. No limit exception changes that alert. */
+    public static ClusterSimulator forSample(
+            RuleSet rules, String cluster, Set<String> receivers, ZoneId zone, Instant at) {
+        ClusterSimulator simulator = new ClusterSimulator(rules.withoutExceptions());
+        SessionSettings session =
+                new SessionSettings(cluster, null, SAMPLE_LASTS, SAMPLE_LASTS, new SeriesLimit(100), zone);
+        simulator.open(new MonitorSettings(session, receivers), at);
+        return simulator;
     }
 
     /** Ends the monitor and replaces what is stored. */
@@ -66,6 +90,11 @@ public final class ClusterSimulator implements AutoCloseable {
     public void reload(RuleSet others, Instant at) {
         rules = others;
         monitor.reload(others, at);
+    }
+
+    /** Raises the alert of a finding that no rule has concluded. */
+    public void assume(Finding finding, Instant at) {
+        monitor.assume(new Standing(finding, ASSUMED, List.of(), 0), at);
     }
 
     /** The monitor; null while it is closed. */

@@ -2,19 +2,14 @@ package io.tocsin.monitor.simulate;
 
 import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.evaluate.routes.RouteRow;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Head;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
 import io.tocsin.monitor.ClusterMonitor;
-import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.oncall.Recipients;
-import io.tocsin.store.ClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -92,11 +87,10 @@ public record CriticalRouting(ZoneId zone, Instant now, List<Alert> open) {
 
     /** Whether a critical alert that no row takes notifies somebody. It is assumed, so it needs no rule that raises it. */
     public boolean reachesWithoutRow(RuleSet rules, Receivers receivers) {
-        Standing sample =
-                new Standing(Finding.of("any", "node").critical("a sample"), RoutePreview.ASSUMED, List.of(), 0);
+        Finding sample = Finding.of("any", "node").critical("a sample");
         return notified(
                         Head.DEFAULT_CLUSTER,
-                        monitor -> monitor.assume(sample, now),
+                        simulator -> simulator.assume(sample, now),
                         rules.withoutRouteTables(),
                         receivers)
                 .filter(receivers::reachSomebody)
@@ -150,18 +144,16 @@ public record CriticalRouting(ZoneId zone, Instant now, List<Alert> open) {
 
     /** The names that routes and escalations give; empty if no alert opens. */
     private Optional<Set<String>> notified(ExternalAlert sample, RuleSet rules, Receivers receivers) {
-        return notified(sample.cluster(), monitor -> monitor.put(List.of(sample), now), rules, receivers);
+        return notified(sample.cluster(), simulator -> simulator.monitor().put(List.of(sample), now), rules, receivers);
     }
 
     private Optional<Set<String>> notified(
-            String cluster, Consumer<ClusterMonitor> raise, RuleSet rules, Receivers receivers) {
-        SessionSettings session = new SessionSettings(cluster, null, TTL, TTL, new SeriesLimit(100), zone);
-        MonitorSettings settings =
-                new MonitorSettings(session, receivers.recipients().receivers());
-        ClusterSnapshot empty = ClusterSnapshot.of(1, List.of());
-        try (ClusterMonitor monitor = new ClusterMonitor(rules.withoutExceptions(), settings, empty, now)) {
+            String cluster, Consumer<ClusterSimulator> raise, RuleSet rules, Receivers receivers) {
+        Set<String> configured = receivers.recipients().receivers();
+        try (ClusterSimulator simulator = ClusterSimulator.forSample(rules, cluster, configured, zone, now)) {
+            ClusterMonitor monitor = simulator.monitor();
             monitor.useRecipients(receivers.recipients());
-            raise.accept(monitor);
+            raise.accept(simulator);
             AlertConclusions concluded = monitor.session().concluded();
             Set<String> names = new HashSet<>();
             for (Alert alert : monitor.openAlerts()) {

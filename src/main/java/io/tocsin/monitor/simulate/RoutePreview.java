@@ -12,8 +12,6 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Head;
-import io.tocsin.model.RuleRef;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
@@ -45,7 +43,6 @@ import java.util.stream.Collectors;
 public final class RoutePreview {
     private static final Duration FOLLOWED_FOR = Duration.ofDays(1);
     private static final int MOST_ROWS = 20;
-    static final RuleRef ASSUMED = new RuleRef("route test", "(built in)", 0);
 
     private final RuleSet rules;
     private final Setup setup;
@@ -195,7 +192,7 @@ public final class RoutePreview {
                         + row.place() + " may switch it off or change its severity, which ./tocsin why-not shows."));
         cluster.open().stream()
                 .filter(open -> !open.alertType().equals(finding.alertType()))
-                .forEach(open -> monitor.assume(standing(finding(open)), start));
+                .forEach(open -> simulator.assume(finding(open), start));
         monitor.openAlerts().stream()
                 .filter(alert -> alert.state() != AlertState.PENDING)
                 .forEach(alert -> alreadyOpen.add(alert.id()));
@@ -214,7 +211,7 @@ public final class RoutePreview {
                     start);
         } else {
             String node = finding.node() == null ? null : cluster.node(finding.node());
-            monitor.assume(standing(node == null ? finding : about(node, finding)), start);
+            simulator.assume(node == null ? finding : about(node, finding), start);
         }
         assumedId = monitor.openAlerts().stream()
                 .filter(alert -> alert.alertType().equals(finding.alertType()))
@@ -222,10 +219,6 @@ public final class RoutePreview {
                 .findFirst()
                 .orElse(null);
         observe(simulator.commit());
-    }
-
-    private static Standing standing(Finding finding) {
-        return new Standing(finding, ASSUMED, List.of(), 0);
     }
 
     /** A finding whose alert is routed like an open one. */

@@ -1,16 +1,11 @@
 package io.tocsin.cli.rules.draft;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Head;
 import io.tocsin.model.NodeSource;
-import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
-import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.simulate.AssumedAlert;
 import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.monitor.simulate.ClusterSketch;
@@ -36,15 +31,8 @@ record WouldNotify(RuleSet rules, RoutePreview.Setup setup, Instant at) {
     /** The alert that words such as {@code team=db} describe, as rules see it once it has fired. */
     Alert fired(AssumedAlert described) {
         String cluster = Objects.requireNonNullElse(described.cluster(), Head.DEFAULT_CLUSTER);
-        try (ClusterSimulator simulator = new ClusterSimulator(rules.withoutExceptions())) {
-            simulator.open(
-                    new MonitorSettings(
-                            new SessionSettings(cluster, null, TTL, TTL, new SeriesLimit(1), setup.zone()),
-                            Set.of("log")),
-                    at);
-            simulator
-                    .monitor()
-                    .assume(new Standing(described.finding(), new RuleRef("try", "(built in)", 0), List.of(), 0), at);
+        try (ClusterSimulator simulator = ClusterSimulator.forSample(rules, cluster, Set.of("log"), setup.zone(), at)) {
+            simulator.assume(described.finding(), at);
             return simulator.monitor().openAlerts().get(0);
         }
     }
