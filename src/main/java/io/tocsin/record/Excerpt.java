@@ -2,7 +2,6 @@ package io.tocsin.record;
 
 import io.tocsin.model.Limit;
 import io.tocsin.model.Telemetry;
-import io.tocsin.store.ClusterSnapshot;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
@@ -52,21 +51,8 @@ public record Excerpt(RecordingHeader header, String cluster, Instant from, Inst
 
     /** Without readings, for a reason. */
     public static Excerpt empty(String cluster, Instant from, Instant to, String reason) {
-        return new Excerpt(defaults(from), cluster, from, to, List.of(new RecordingEntry.Gap(0, from, 0, 0, reason)));
-    }
-
-    /** Of readings that were not recorded, in the order of their receipt, under default settings and without a gap. */
-    public static Excerpt of(String cluster, List<Telemetry> readings, Instant from, Instant to) {
-        List<RecordingEntry> entries = new ArrayList<>();
-        entries.add(new RecordingEntry.Opened(0, from, cluster, "", ClusterSnapshot.of(1, List.of()), false, Map.of()));
-        readings.forEach(one -> entries.add(new RecordingEntry.Put(0, one.receivedAt(), cluster, List.of(one))));
-        entries.add(new RecordingEntry.Tick(0, to));
-        return new Excerpt(defaults(from), cluster, from, to, entries);
-    }
-
-    private static RecordingHeader defaults(Instant at) {
-        return new RecordingHeader(
-                at,
+        RecordingHeader defaults = new RecordingHeader(
+                from,
                 1,
                 "",
                 Duration.ofSeconds(60),
@@ -75,6 +61,7 @@ public record Excerpt(RecordingHeader header, String cluster, Instant from, Inst
                 Duration.ofSeconds(10),
                 Set.of("log"),
                 Map.of());
+        return new Excerpt(defaults, cluster, from, to, List.of(new RecordingEntry.Gap(0, from, 0, 0, reason)));
     }
 
     /** Whether nothing of its time is recorded. */

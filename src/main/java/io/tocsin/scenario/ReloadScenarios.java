@@ -25,16 +25,13 @@ public final class ReloadScenarios {
     private final Conversion.Loader site;
 
     /**
-     * For any rules.
+     * For any rules of a site.
      *
      * @param limit after which no further file is run
      * @param threads what cases run on
+     * @param missing the receivers of the default rules that the site lacks, such as {@code slack}
+     * @param site its mappings
      */
-    public ReloadScenarios(Duration limit, CaseThreads threads) {
-        this(limit, threads, Set.of(), Conversion::shipped);
-    }
-
-    /** The same for a site with its mappings, which may lack some receivers of the default rules, such as {@code slack}. */
     public ReloadScenarios(Duration limit, CaseThreads threads, Set<String> missing, Conversion.Loader site) {
         this.site = site;
         this.missing = missing;

@@ -20,26 +20,20 @@ import java.util.function.Function;
  * The content of a scenario file.
  *
  * @param file its path as shown
- * @param description one line; may be empty
  * @param cases its cases, each of which starts without telemetry and alerts
  * @param guard whether an edit of the rules is refused if it makes one of its cases fail, even if only a number changes
  * @param knownFailure whether it is a guard that is known to fail until the rules are corrected
  * @param uselessKeys where its cases have the key {@code defaults}, which has no effect
  */
 public record Scenario(
-        String file,
-        String description,
-        List<Case> cases,
-        boolean guard,
-        boolean knownFailure,
-        List<SettingPlace> uselessKeys) {
+        String file, List<Case> cases, boolean guard, boolean knownFailure, List<SettingPlace> uselessKeys) {
     public Scenario {
         cases = List.copyOf(cases);
     }
 
     /** The same with other cases. */
     public Scenario with(List<Case> some) {
-        return new Scenario(file, description, some, guard, knownFailure, uselessKeys);
+        return new Scenario(file, some, guard, knownFailure, uselessKeys);
     }
 
     /**

@@ -155,8 +155,9 @@ public final class ScenarioReader {
         if (knownFailure && !guard) {
             problems.add(keys.place("known_failure"), "known_failure: only a rule guard can be one", "add guard: true");
         }
-        return new Scenario(
-                file, text(keys, "description", false), cases, guard, knownFailure, List.copyOf(uselessKeys));
+        // only people read the description, but it has to be a text
+        text(keys, "description", false);
+        return new Scenario(file, cases, guard, knownFailure, List.copyOf(uselessKeys));
     }
 
     private boolean flag(YamlNode.Mapping keys, String key) {

@@ -75,10 +75,6 @@ public final class ScenarioRunner {
         this(rules, new CaseThreads(MAX_ACTION_TIME), missing, site);
     }
 
-    ScenarioRunner(RuleSet rules, CaseThreads threads) {
-        this(rules, threads, () -> DefaultRoute.OPTIONAL, Conversion::shipped);
-    }
-
     ScenarioRunner(RuleSet rules, CaseThreads threads, Supplier<Set<String>> missing, Conversion.Loader site) {
         this.site = site;
         this.missing = missing;

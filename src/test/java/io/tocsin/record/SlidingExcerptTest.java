@@ -7,6 +7,7 @@ import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
+import io.tocsin.store.ClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,8 +28,18 @@ class SlidingExcerptTest {
         return Head.of("east", node, BEGIN.plusSeconds(second), Duration.ofHours(2));
     }
 
+    /** Of readings in the order of their receipt, under default settings and without a gap. */
+    private static Excerpt whole(List<Telemetry> readings) {
+        List<RecordingEntry> entries = new ArrayList<>();
+        entries.add(new RecordingEntry.Opened(
+                0, BEGIN, "east", "", ClusterSnapshot.of(1, List.of()), false, Map.of(), null));
+        readings.forEach(one -> entries.add(new RecordingEntry.Put(0, one.receivedAt(), "east", List.of(one))));
+        entries.add(new RecordingEntry.Tick(0, END));
+        return new Excerpt(Excerpt.empty("east", BEGIN, END, "").header(), "east", BEGIN, END, entries);
+    }
+
     private static Excerpt cut(List<Telemetry> messages, Instant from) {
-        Excerpt all = Excerpt.of("east", messages, BEGIN, END);
+        Excerpt all = whole(messages);
         SlidingExcerpt latest = new SlidingExcerpt(
                 "east", new SelectionFilter(new ReadingSelection(Set.of("load"), Set.of())), 500_000);
         all.entries().forEach(latest::add);

@@ -3,12 +3,14 @@ package io.tocsin.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.cli.run.check.RuleCheck;
+import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +77,7 @@ class DisplacedStepsTest {
         assertThat(lines(RuleCheck.check(folder, false).problems().stream())).isEqualTo(expected);
         try (RuleSet rules = RuleSet.load(folder)) {
             Duration limit = Duration.ofMinutes(5);
-            List<RuleProblem> played = new ReloadScenarios(limit, new CaseThreads(limit))
+            List<RuleProblem> played = new ReloadScenarios(limit, new CaseThreads(limit), Set.of(), Conversion::shipped)
                     .run(rules, folder, files -> files, () -> false)
                     .problems();
             assertThat(lines(Stream.concat(played.stream(), rules.reviewProblems().stream())))

@@ -6,6 +6,7 @@ import io.tocsin.Slow;
 import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
+import io.tocsin.oncall.DefaultRoute;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -119,7 +120,10 @@ class EditedDefaultsTest {
         try (RuleSet rules = few()) {
             CaseThreads threads = new CaseThreads(Duration.ofMinutes(1));
             Path memory = RULES.resolve(MEMORY + ScenarioFile.ENDING);
-            assertThat(failed(new ScenarioRunner(rules, threads), memory)).isEmpty();
+            assertThat(failed(
+                            new ScenarioRunner(rules, threads, () -> DefaultRoute.OPTIONAL, Conversion::shipped),
+                            memory))
+                    .isEmpty();
             assertThat(failed(
                             new ScenarioRunner(
                                     rules,

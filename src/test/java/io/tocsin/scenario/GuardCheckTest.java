@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.oncall.DefaultRoute;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -144,7 +145,10 @@ class GuardCheckTest {
             throws Exception {
         Scenario scenario = ScenarioReader.read(FILE, NOISE.replaceFirst("expect: .*", "expect: {" + expect + "}"));
         try (RuleSet rules = rules("1m", severity)) {
-            assertThat(new ScenarioRunner(rules, threads).run(scenario).get(0).passed())
+            assertThat(new ScenarioRunner(rules, threads, () -> DefaultRoute.OPTIONAL, Conversion::shipped)
+                            .run(scenario)
+                            .get(0)
+                            .passed())
                     .isEqualTo(passes);
         }
     }
@@ -161,7 +165,8 @@ class GuardCheckTest {
                 end
                 """;
         try (RuleSet rules = RuleSet.of(Map.of("a.drl", drl))) {
-            ScenarioRunner runner = new ScenarioRunner(rules, threads);
+            ScenarioRunner runner =
+                    new ScenarioRunner(rules, threads, () -> DefaultRoute.OPTIONAL, Conversion::shipped);
             String inBerlin = REAL.replace("  readings:", "  zone: Europe/Berlin\n  readings:");
             assertThat(runner.run(ScenarioReader.read(FILE, inBerlin)).get(0).failures())
                     .isEmpty();

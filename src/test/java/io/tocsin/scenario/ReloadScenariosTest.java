@@ -3,6 +3,7 @@ package io.tocsin.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.it.RuleBlocker;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -71,7 +73,8 @@ class ReloadScenariosTest {
 
     private ReloadScenarios.Result run(Duration most, CaseThreads threads) throws Exception {
         try (RuleSet set = RuleSet.load(rules)) {
-            return new ReloadScenarios(most, threads).run(set, rules, UnaryOperator.identity(), () -> false);
+            return new ReloadScenarios(most, threads, Set.of(), Conversion::shipped)
+                    .run(set, rules, UnaryOperator.identity(), () -> false);
         }
     }
 
@@ -166,7 +169,8 @@ class ReloadScenariosTest {
         AtomicInteger actions = new AtomicInteger();
         BooleanSupplier afterOneAction = () -> actions.addAndGet(Thread.currentThread() == caller ? 0 : 1) > 1;
         try (RuleSet set = RuleSet.load(rules)) {
-            ReloadScenarios.Result result = new ReloadScenarios(Duration.ofMinutes(1), threads)
+            ReloadScenarios.Result result = new ReloadScenarios(
+                            Duration.ofMinutes(1), threads, Set.of(), Conversion::shipped)
                     .run(set, rules, UnaryOperator.identity(), afterOneAction);
             assertThat(actions).hasValue(2);
             assertThat(result.cases()).isEmpty();
@@ -179,7 +183,8 @@ class ReloadScenariosTest {
         write("cpu.scenario.yaml", SCENARIO);
         write("zeal.scenario.yaml", SCENARIO);
         try (RuleSet set = RuleSet.load(rules)) {
-            ReloadScenarios.Result result = new ReloadScenarios(Duration.ofMinutes(1), threads)
+            ReloadScenarios.Result result = new ReloadScenarios(
+                            Duration.ofMinutes(1), threads, Set.of(), Conversion::shipped)
                     .run(
                             set,
                             rules,

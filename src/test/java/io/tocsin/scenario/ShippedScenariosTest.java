@@ -117,7 +117,8 @@ class ShippedScenariosTest {
             Duration took = Duration.ofNanos(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - began);
             best = Math.max(
                     best,
-                    new ScenarioResults(results, List.of(), scenarios.size(), null, took).simulatedHoursPerSecond());
+                    new ScenarioResults(results, List.of(), scenarios.size(), null, took, Set.of())
+                            .simulatedHoursPerSecond());
         }
         System.out.printf("%.0f simulated hours a second%n", best);
         assertThat(best).as("simulated hours a second").isGreaterThan(200);

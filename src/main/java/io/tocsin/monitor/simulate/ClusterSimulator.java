@@ -60,23 +60,15 @@ public final class ClusterSimulator implements AutoCloseable {
         store.restore(stored);
     }
 
-    /** Opens the monitor from what is stored, under the rules that stored it; see the other {@code open}. */
+    /** Opens the monitor from what is stored, in place of the present one. What it decides at once is its first step. */
     public void open(MonitorSettings settings, Instant at) {
-        open(settings, life -> false, at);
-    }
-
-    /**
-     * Opens the monitor from what is stored, in place of the present one. What it decides at once is its first step.
-     *
-     * @param rulesChanged whether a rule that an alert is based on has changed or is gone
-     */
-    public void open(MonitorSettings settings, Predicate<Life> rulesChanged, Instant at) {
-        open(rules, settings, rulesChanged, null, at);
+        open(rules, settings, _ -> false, null, at);
     }
 
     /**
      * The same under some rules, which stay in force.
      *
+     * @param rulesChanged whether a rule that an alert is based on has changed or is gone
      * @param resumed what a recorded monitor knew beyond what is stored; null to begin as after a restart
      */
     public void open(

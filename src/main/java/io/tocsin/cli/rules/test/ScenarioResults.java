@@ -23,12 +23,6 @@ public record ScenarioResults(
         RuleCoverage coverage,
         Duration took,
         Set<String> knownToFail) {
-    /** Results without a guard that is known to fail. */
-    public ScenarioResults(
-            List<CaseResult> cases, List<RuleProblem> problems, int files, RuleCoverage coverage, Duration took) {
-        this(cases, problems, files, coverage, took, Set.of());
-    }
-
     boolean isKnownFailure(CaseResult result) {
         return !result.passed() && knownToFail.contains(result.file());
     }
