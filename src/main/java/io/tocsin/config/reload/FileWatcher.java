@@ -22,10 +22,9 @@ import java.util.function.Supplier;
  * same for editors that write in place or rename, for symbolic links that change their target, and for a folder that was
  * missing for a while. Blocks.
  */
-final class FileWatcher {
+public final class FileWatcher {
     private static final String[] EXTENSIONS = {".drl", ".csv", ".scenario.yaml"};
 
-    /** Larger files are compared by time and size. */
     private static final long MAX_HASHED_BYTES = 1 << 20;
 
     /** A file written more recently may change again within the resolution of its timestamp. */
@@ -33,6 +32,10 @@ final class FileWatcher {
 
     private final Supplier<Listing> listing;
     private final Supplier<Instant> clock;
+
+    /** Larger files are compared by time and size. */
+    private final long maxHashedBytes;
+
     private Map<String, FileState> files = Map.of();
     private List<String> problems = List.of();
     private long version;
@@ -60,10 +63,15 @@ final class FileWatcher {
      * @param files by their names for people; they may be missing
      * @param problems why there may be others
      */
-    record Listing(SortedMap<String, Path> files, List<?> problems) {}
+    public record Listing(SortedMap<String, Path> files, List<?> problems) {}
 
     /** The present content is version 0. */
     FileWatcher(Supplier<Listing> listing, Supplier<Instant> clock) {
+        this(listing, clock, MAX_HASHED_BYTES);
+    }
+
+    private FileWatcher(Supplier<Listing> listing, Supplier<Instant> clock, long maxHashedBytes) {
+        this.maxHashedBytes = maxHashedBytes;
         this.listing = listing;
         this.clock = clock;
         look();
@@ -72,6 +80,11 @@ final class FileWatcher {
     /** Watches the rules, tables and scenarios of a folder; their present content is version 0. */
     static FileWatcher ofRules(Path folder, Supplier<Instant> clock) {
         return new FileWatcher(new CachedRuleListing(() -> RuleFolderListing.of(folder, EXTENSIONS)), clock);
+    }
+
+    /** Compares only times and sizes, so that a file that is saved without an edit counts as changed too. */
+    public static FileWatcher ofSaves(Supplier<Listing> listing, Supplier<Instant> clock) {
+        return new FileWatcher(listing, clock, -1);
     }
 
     /** Looks at the files, and returns a number that has grown if they differ from the last look. */
@@ -94,6 +107,12 @@ final class FileWatcher {
         return version;
     }
 
+    /** Looks at the files, and says whether they differ from the last look. */
+    public synchronized boolean hasChanged() {
+        long before = version;
+        return version() != before;
+    }
+
     /** Runs an action after which other files are listed. That is no change of their content. */
     synchronized void relist(Runnable action) {
         version();
@@ -102,7 +121,7 @@ final class FileWatcher {
     }
 
     /** The names of the files in which the latest version differs from the one before. Does not block. */
-    List<String> changedFiles() {
+    public List<String> changedFiles() {
         return changed;
     }
 
@@ -116,7 +135,7 @@ final class FileWatcher {
     }
 
     /** Reads a file only if its attributes changed, or if it had just been written when it was read last. */
-    private static FileState state(Path file, FileState before, Instant settled) {
+    private FileState state(Path file, FileState before, Instant settled) {
         try {
             BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
             if (before != null && before.settled() && before.hasAttributes(now)) {
@@ -124,7 +143,7 @@ final class FileWatcher {
             }
             return new FileState(
                     now,
-                    now.size() > MAX_HASHED_BYTES || !now.isRegularFile()
+                    now.size() > maxHashedBytes || !now.isRegularFile()
                             ? now.fileKey() + " " + now.lastModifiedTime() + " " + now.size()
                             : Sha256.hex(Files.readAllBytes(file)),
                     now.lastModifiedTime().toInstant().isBefore(settled));

@@ -135,6 +135,20 @@ class FileWatcherTest {
     }
 
     @Test
+    void touchedFileIsAChangeForAWatcherOfSaves() throws IOException {
+        Path file = rules.resolve("threshold/memory.drl");
+        FileWatcher saves = FileWatcher.ofSaves(
+                () -> new FileWatcher.Listing(new TreeMap<>(Map.of("memory", file)), List.of()), () -> now);
+        assertThat(saves.hasChanged()).isFalse();
+
+        Files.setLastModifiedTime(file, FileTime.from(now.plusSeconds(9)));
+
+        assertThat(saves.hasChanged()).isTrue();
+        assertThat(saves.changedFiles()).containsExactly("memory");
+        assertThat(saves.hasChanged()).as("once").isFalse();
+    }
+
+    @Test
     void editThatIsRevertedHasNotTheFormerVersion() throws IOException {
         write("threshold/memory.drl", "two");
         isReportedOnce();

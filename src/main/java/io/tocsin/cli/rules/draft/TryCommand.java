@@ -7,7 +7,7 @@ import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.rules.replay.ProgressBar;
-import io.tocsin.cli.rules.test.FileWatch;
+import io.tocsin.cli.rules.test.WatchLoop;
 import io.tocsin.config.ConfiguredNodes;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.model.Text;
@@ -100,7 +100,7 @@ public final class TryCommand extends RemoteCommand {
         try (TryRunner runner =
                 new TryRunner(options, this::api, new ProgressBar(terminal, output.quiet()), terminal.clock())) {
             if (watch) {
-                return new FileWatch(List.of(file), folder).run(terminal, changed -> answerAndGoOn(runner, folder));
+                return new WatchLoop(List.of(file), folder).run(terminal, changed -> answerAndGoOn(runner, folder));
             }
             answer(runner, folder);
             return 0;

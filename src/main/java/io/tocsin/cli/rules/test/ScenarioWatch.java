@@ -26,7 +26,7 @@ final class ScenarioWatch {
     private final TestRun tests;
     private final ProductServices.TestOptions options;
     private final Terminal terminal;
-    private final FileWatch files;
+    private final WatchLoop files;
     private RuleSet rules;
     private ScenarioRunner runner;
 
@@ -35,7 +35,7 @@ final class ScenarioWatch {
         this.options = options;
         this.terminal = terminal;
         this.files =
-                new FileWatch(options.paths(), tests.folder(), tests.config().resolveSibling(ExportersReader.SECTION));
+                new WatchLoop(options.paths(), tests.folder(), tests.config().resolveSibling(ExportersReader.SECTION));
     }
 
     int run() throws IOException {

@@ -2,27 +2,24 @@ package io.tocsin.cli.rules.test;
 
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Terminal;
+import io.tocsin.config.reload.FileWatcher;
 import io.tocsin.scenario.ScenarioFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Finds changed, new and deleted rule and scenario files by polling, as not every file system sends events. */
-public final class FileWatch {
+/** Repeats a command whenever a rule or scenario file is saved, added or deleted. Polls, as not every file system sends events. */
+public final class WatchLoop {
     private static final String HOME_AND_CLEAR = "\u001b[H\u001b[2J\u001b[3J";
     private static final long POLL_MS = 200;
     private static final long STOP_TIMEOUT_MS = 2_000;
@@ -31,19 +28,17 @@ public final class FileWatch {
     private final List<Path> scenarios;
     private final Path rules;
     private final Path mappings;
-    private Map<Path, Stamp> known = Map.of();
-
-    private record Stamp(FileTime modified, long size) {}
+    private SortedMap<String, Path> known = new TreeMap<>();
 
     /** For some files or the scenarios below them, and for rule files and mappings below their folders. */
-    public FileWatch(List<Path> scenarios, Path rules, Path mappings) {
+    public WatchLoop(List<Path> scenarios, Path rules, Path mappings) {
         this.mappings = mappings;
         this.scenarios = scenarios;
         this.rules = rules;
     }
 
     /** For some files, and the rule files below a folder. */
-    public FileWatch(List<Path> files, Path rules) {
+    public WatchLoop(List<Path> files, Path rules) {
         this(files, rules, null);
     }
 
@@ -60,10 +55,10 @@ public final class FileWatch {
         Thread stop = new Thread(() -> stop(watching, ended), "tocsin-stop");
         Runtime.getRuntime().addShutdownHook(stop);
         try {
-            changed();
+            FileWatcher watcher = FileWatcher.ofSaves(this::list, terminal.clock()::instant);
             action.run(Set.of());
             while (true) {
-                Set<Path> changed = awaitChanges();
+                Set<Path> changed = awaitChanges(watcher);
                 if (terminal.outIsTerminal()) {
                     terminal.out().print(HOME_AND_CLEAR);
                 }
@@ -90,75 +85,53 @@ public final class FileWatch {
     }
 
     /** Waits for changed files until one poll finds no further change, as editors write in several steps. */
-    private Set<Path> awaitChanges() throws IOException, InterruptedException {
+    private static Set<Path> awaitChanges(FileWatcher watcher) throws InterruptedException {
         Set<Path> changed = new TreeSet<>();
         while (true) {
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
-            Set<Path> now = changed();
-            if (now.isEmpty() && !changed.isEmpty()) {
+            if (watcher.hasChanged()) {
+                watcher.changedFiles().forEach(name -> changed.add(Path.of(name)));
+            } else if (!changed.isEmpty()) {
                 return changed;
             }
-            changed.addAll(now);
         }
     }
 
-    /** The files that changed since the last call. */
-    private Set<Path> changed() throws IOException {
-        Map<Path, Stamp> now = new HashMap<>();
-        for (Path path : scenarios) {
-            scan(path, ScenarioFile.ENDING, now);
-        }
-        scan(rules, ".drl", now);
-        scan(rules, ".csv", now);
+    private FileWatcher.Listing list() {
+        known = new TreeMap<>();
+        scenarios.forEach(path -> add(path, ScenarioFile.ENDING));
+        add(rules, ".drl");
+        add(rules, ".csv");
         if (mappings != null) {
-            scan(mappings, ".yaml", now);
+            add(mappings, ".yaml");
         }
-        Set<Path> changed = new TreeSet<>();
-        now.forEach((path, stamp) -> {
-            if (!stamp.equals(known.get(path))) {
-                changed.add(path);
-            }
-        });
-        Set<Path> gone = new HashSet<>(known.keySet());
-        gone.removeAll(now.keySet());
-        changed.addAll(gone);
-        known = now;
-        return changed;
+        return new FileWatcher.Listing(known, List.of());
+    }
+
+    /** Adds a file whatever its name, or the files with an ending below a folder. */
+    private void add(Path path, String ending) {
+        try (Stream<Path> walk = Files.walk(path, MAX_DEPTH, FileVisitOption.FOLLOW_LINKS)) {
+            walk.filter(file -> file.equals(path)
+                            ? !Files.isDirectory(file)
+                            : file.toString().endsWith(ending))
+                    .filter(Files::exists)
+                    .map(Path::normalize)
+                    .forEach(file -> known.put(file.toString(), file));
+        } catch (IOException | UncheckedIOException vanished) {
+            // it is missing, or a folder was deleted meanwhile; the next poll finds the rest
+            return;
+        }
     }
 
     /** Those of some files that exist. */
     public Set<Path> existing(Set<Path> some) {
         Set<Path> existing = new TreeSet<>(some);
-        existing.retainAll(known.keySet());
+        existing.retainAll(known.values());
         return existing;
     }
 
     /** How many files it watches. */
     public int count() {
         return known.size();
-    }
-
-    private static void scan(Path path, String suffix, Map<Path, Stamp> into) throws IOException {
-        if (!Files.isDirectory(path)) {
-            stamp(path, into);
-            return;
-        }
-        try (Stream<Path> walk = Files.walk(path, MAX_DEPTH, FileVisitOption.FOLLOW_LINKS)) {
-            for (Path file : walk.filter(one -> one.toString().endsWith(suffix)).toList()) {
-                stamp(file.normalize(), into);
-            }
-        } catch (UncheckedIOException | NoSuchFileException vanished) {
-            // a folder was deleted meanwhile; the next poll finds the rest
-            return;
-        }
-    }
-
-    private static void stamp(Path file, Map<Path, Stamp> into) throws IOException {
-        try {
-            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-            into.put(file, new Stamp(attributes.lastModifiedTime(), attributes.size()));
-        } catch (NoSuchFileException gone) {
-            return;
-        }
     }
 }
