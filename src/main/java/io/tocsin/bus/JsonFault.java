@@ -5,9 +5,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.tocsin.model.Text;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 
 /** Describes why a text is not valid JSON. */
@@ -54,20 +51,13 @@ final class JsonFault {
      * @throws InvalidMessage if the bytes are not UTF-8
      */
     static String utf8(byte[] bytes, int from, int to) {
-        String text = new String(bytes, from, to - from, StandardCharsets.UTF_8);
-        // the replacement character was either sent or stands for invalid bytes
-        if (text.indexOf('\uFFFD') >= 0) {
-            check(bytes, from, to);
-        }
+        String text = Text.decode(
+                bytes,
+                from,
+                to,
+                StandardCharsets.UTF_8,
+                at -> new InvalidMessage(
+                        String.format("byte %d: expected UTF-8, found 0x%02x", at - from + 1, bytes[at] & 0xff)));
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
-    }
-
-    private static void check(byte[] bytes, int from, int to) {
-        ByteBuffer in = ByteBuffer.wrap(bytes, from, to - from);
-        CoderResult result = StandardCharsets.UTF_8.newDecoder().decode(in, CharBuffer.allocate(to - from), true);
-        if (result.isError()) {
-            throw new InvalidMessage(String.format(
-                    "byte %d: expected UTF-8, found 0x%02x", in.position() - from + 1, bytes[in.position()] & 0xff));
-        }
     }
 }

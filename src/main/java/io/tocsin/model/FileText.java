@@ -4,10 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.Arrays;
@@ -30,13 +27,11 @@ public final class FileText {
         private final int column;
         private final int found;
 
-        private UnknownEncodingException(byte[] bytes) {
-            ByteBuffer in = ByteBuffer.wrap(bytes);
-            charset(bytes).newDecoder().decode(in, CharBuffer.allocate(bytes.length), true);
-            String before = beginning(Arrays.copyOf(bytes, in.position()));
+        private UnknownEncodingException(byte[] bytes, int invalid) {
+            String before = beginning(Arrays.copyOf(bytes, invalid));
             this.line = (int) before.chars().filter(c -> c == '\n').count() + 1;
             this.column = before.codePointCount(before.lastIndexOf('\n') + 1, before.length()) + 1;
-            this.found = in.get() & 0xff;
+            this.found = bytes[invalid] & 0xff;
         }
 
         /** The line of the byte, from 1. */
@@ -66,13 +61,8 @@ public final class FileText {
      * @throws UnknownEncodingException if it has another encoding
      */
     public static String decode(byte[] bytes) throws UnknownEncodingException {
-        StringWriter text = new StringWriter(bytes.length);
-        try {
-            reader(new ByteArrayInputStream(bytes)).transferTo(text);
-        } catch (IOException invalid) {
-            throw new UnknownEncodingException(bytes);
-        }
-        return text.toString();
+        return Text.decode(bytes, 0, bytes.length, charset(bytes), at -> new UnknownEncodingException(bytes, at))
+                .replaceFirst("^" + MARK, "");
     }
 
     /** The text of a file or of its first bytes, in which a character that is invalid or cut off is replaced. */

@@ -2,12 +2,16 @@ package io.tocsin.model;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 
 /** Formats and parses values, and makes text from outside safe to print. */
@@ -108,6 +112,26 @@ public final class Text {
                     }
                 }
                 return valid.toString();
+            }
+        }
+        return text;
+    }
+
+    /**
+     * Decodes the bytes from {@code from} up to the one before {@code to}, and refuses any that the charset does not allow.
+     *
+     * @param invalid makes the exception for the index of the first such byte
+     */
+    public static <E extends Exception> String decode(
+            byte[] bytes, int from, int to, Charset charset, IntFunction<E> invalid) throws E {
+        String text = new String(bytes, from, to - from, charset);
+        // the replacement character was either written or stands for invalid bytes
+        if (text.indexOf('\ufffd') >= 0) {
+            ByteBuffer in = ByteBuffer.wrap(bytes, from, to - from);
+            try {
+                charset.newDecoder().decode(in);
+            } catch (CharacterCodingException _) {
+                throw invalid.apply(in.position());
             }
         }
         return text;

@@ -2,8 +2,6 @@ package io.tocsin.collect.scrape;
 
 import io.tocsin.bus.InvalidMessage;
 import io.tocsin.model.Text;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -171,15 +169,8 @@ final class SeriesText {
             at = from - 1;
             throw new Unreadable(found(), "a closing quote before the end of the line");
         }
-        String value;
-        try {
-            value = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(text, from, at - from))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            throw new Unreadable("bytes that are not UTF-8 text", "UTF-8");
-        }
+        String value = Text.decode(
+                text, from, at, StandardCharsets.UTF_8, _ -> new Unreadable("bytes that are not UTF-8 text", "UTF-8"));
         at++;
         return Text.clean(escaped ? unescaped(value) : value);
     }
