@@ -3,6 +3,7 @@ package io.tocsin.platform.json;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,6 +11,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.introspect.AccessorNamingStrategy;
+import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.DefaultAccessorNamingStrategy;
@@ -20,7 +22,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes records as JSON and reads them back. Thread-safe.
@@ -28,10 +32,11 @@ import java.util.stream.Collectors;
  * <ul>
  *   <li>The keys are the components in their order, in snake case. Other methods count only with {@code @JsonProperty}.
  *   <li>A null is written, unless {@code @JsonInclude} leaves it out.
- *   <li>A {@link Wire} constant has its wire name, and any other constant its Java name. {@link ValueModule} has the forms of times.
+ *   <li>A {@link Wire} constant has its wire name, unless its component has {@link JavaName}. Any other constant has its Java name.
+ *   <li>{@link ValueModule} has the forms of times and sets.
  *   <li>An unknown key is ignored, as a later version may have written it. An unknown constant is refused, unless its component has
  *       {@code @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)}.
- *   <li>An absent key gives null, 0 or false, unless it is {@code @JsonProperty(required = true)}.
+ *   <li>An absent key gives null, 0 or false, unless its component is {@link Required} or {@link OrEmpty}.
  * </ul>
  *
  * <p>What does not fit its record is refused with an {@link IllegalArgumentException} that names the key.
@@ -90,6 +95,24 @@ public final class JsonBinder {
 
     /** Reads a record from JSON text. */
     public static <T> T decode(String text, Class<T> type) {
+        return decode(text, MAPPER.constructType(type));
+    }
+
+    /** Reads the elements of an array from JSON text; null gives an empty list. */
+    public static <T> List<T> decodeList(String text, Class<T> element) {
+        return text == null
+                ? List.of()
+                : decode(text, MAPPER.getTypeFactory().constructCollectionType(List.class, element));
+    }
+
+    /** Reads the values of an object by their keys from JSON text; null gives an empty map. */
+    public static <T> Map<String, T> decodeMap(String text, Class<T> value) {
+        return text == null
+                ? Map.of()
+                : decode(text, MAPPER.getTypeFactory().constructMapType(Map.class, String.class, value));
+    }
+
+    private static <T> T decode(String text, JavaType type) {
         try {
             return MAPPER.readValue(text, type);
         } catch (JsonProcessingException malformed) {
@@ -155,6 +178,30 @@ public final class JsonBinder {
                 }
             }
             return super.findEnumValues(config, type, constants, names);
+        }
+
+        @Override
+        public Object findSerializer(Annotated member) {
+            return member.hasAnnotation(JavaName.class)
+                    ? ValueModule.writer((Enum<?> one) -> one.name())
+                    : super.findSerializer(member);
+        }
+
+        @Override
+        public Object findDeserializer(Annotated member) {
+            return member.hasAnnotation(JavaName.class)
+                    ? javaNameReader(member.getRawType())
+                    : super.findDeserializer(member);
+        }
+
+        private static <T> JsonDeserializer<T> javaNameReader(Class<T> type) {
+            return ValueModule.textReader(
+                    type,
+                    name -> Stream.of(type.getEnumConstants())
+                            .filter(one -> ((Enum<?>) one).name().equals(name))
+                            .findAny()
+                            .orElseThrow(() -> new IllegalArgumentException(
+                                    "expected " + type.getSimpleName() + ", found another text")));
         }
     }
 }

@@ -23,16 +23,19 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Function;
 
 /**
  * The JSON of values that are no records. Instants, dates, times and zones are the text of their {@code toString()}. A duration is a
  * whole number if its key ends in the unit {@code _ms} or {@code _s}, and otherwise a text of ISO 8601, such as {@code PT30S}. A
- * {@link JsonObject} or {@link JsonArray} stands for itself, and a set keeps the order of its array.
+ * {@link JsonObject} or {@link JsonArray} stands for itself. A set without an order of its own is written
+ * sorted, and one that is read keeps the order of its array.
  */
 @SuppressWarnings({"serial", "unchecked"})
 final class ValueModule extends SimpleModule {
@@ -47,16 +50,42 @@ final class ValueModule extends SimpleModule {
         wrapper(JsonObject.class, JsonObject::getMap, Map.class, JsonObject::new);
         wrapper(JsonArray.class, JsonArray::getList, List.class, JsonArray::new);
         addAbstractTypeMapping(Set.class, LinkedHashSet.class);
+        addSerializer(Set.class, writer(ValueModule::inOrder));
+    }
+
+    private static List<?> inOrder(Set<?> set) {
+        boolean sorts = !(set instanceof SequencedSet) && set.stream().allMatch(Comparable.class::isInstance);
+        return sorts ? set.stream().sorted().toList() : new ArrayList<>(set);
+    }
+
+    /** Writes a value as another one. */
+    static <T> JsonSerializer<T> writer(Function<T, ?> form) {
+        return new JsonSerializer<>() {
+            @Override
+            public void serialize(T value, JsonGenerator json, SerializerProvider provider) throws IOException {
+                provider.defaultSerializeValue(form.apply(value), json);
+            }
+
+            @Override
+            public boolean isEmpty(SerializerProvider provider, T value) {
+                return value == null || value instanceof Set<?> set && set.isEmpty();
+            }
+        };
     }
 
     private <T> void text(Class<T> type, Function<String, T> parse) {
         addSerializer(type, ToStringSerializer.instance);
-        addDeserializer(type, new JsonDeserializer<>() {
+        addDeserializer(type, textReader(type, parse));
+    }
+
+    /** Reads a value from a text. */
+    static <T> JsonDeserializer<T> textReader(Class<T> type, Function<String, T> parse) {
+        return new JsonDeserializer<>() {
             @Override
             public T deserialize(JsonParser json, DeserializationContext context) throws IOException {
                 return parsed(json, context, type, parse);
             }
-        });
+        };
     }
 
     private static <T> T parsed(
@@ -73,12 +102,7 @@ final class ValueModule extends SimpleModule {
     }
 
     private <T, C> void wrapper(Class<T> type, Function<T, ?> unwrap, Class<C> content, Function<C, T> wrap) {
-        addSerializer(type, new JsonSerializer<>() {
-            @Override
-            public void serialize(T value, JsonGenerator json, SerializerProvider provider) throws IOException {
-                provider.defaultSerializeValue(unwrap.apply(value), json);
-            }
-        });
+        addSerializer(type, writer(unwrap));
         addDeserializer(type, new JsonDeserializer<>() {
             @Override
             public T deserialize(JsonParser json, DeserializationContext context) throws IOException {

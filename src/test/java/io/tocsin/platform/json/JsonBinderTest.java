@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +38,7 @@ class JsonBinderTest {
     }
 
     private record Later(
-            @JsonProperty(required = true) long epoch,
+            @Required long epoch,
 
             @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
             Severity severity) {}
@@ -79,6 +80,16 @@ class JsonBinderTest {
     void toleratesWhatALaterVersionAdds() {
         assertThat(JsonBinder.fromJson(JsonObject.of("epoch", 3, "severity", "fatal", "more", 1), Later.class))
                 .isEqualTo(new Later(3, null));
+    }
+
+    @Test
+    void componentsCanAskForJavaNamesAndEmptyCollections() {
+        record Stored(@JavaName Severity least, @OrEmpty Set<String> names) {}
+
+        assertThat(JsonBinder.encode(new Stored(Severity.INFO, Set.of("c", "a", "b"))))
+                .isEqualTo("{\"least\":\"INFO\",\"names\":[\"a\",\"b\",\"c\"]}");
+        assertThat(JsonBinder.decode("{\"least\":\"INFO\"}", Stored.class))
+                .isEqualTo(new Stored(Severity.INFO, Set.of()));
     }
 
     @ParameterizedTest
