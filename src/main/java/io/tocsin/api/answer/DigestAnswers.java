@@ -9,9 +9,9 @@ import io.tocsin.monitor.port.Query;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.NamedAlerts;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.json.JsonBinder;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ public final class DigestAnswers {
     /** @param lives the named alerts as they are stored; empty if the store is unavailable */
     private State state(NamedAlerts message, JsonArray open, Optional<List<Life>> lives) {
         List<NotifiedAlert> present = new ArrayList<>();
-        open.forEach(one -> present.add(NotifiedAlert.of((JsonObject) one)));
+        present.addAll(JsonBinder.listFromJson(open, NotifiedAlert.class));
         Set<String> unreported = new HashSet<>(message.severities().keySet());
         present.forEach(alert -> unreported.remove(alert.namedAs()));
         Set<String> unanswered = lives.isEmpty() ? unreported : new HashSet<>();

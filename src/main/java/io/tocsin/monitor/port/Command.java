@@ -1,22 +1,35 @@
 package io.tocsin.monitor.port;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.tocsin.bus.SilenceJson;
 import io.tocsin.membership.Feature;
 import io.tocsin.model.Head;
 import io.tocsin.model.Limit;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.WebhookMessage;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.silence.AccountScope;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 
 /** A change that the monitor of a cluster is to make. {@code by} is the name of a person. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "what")
+@JsonInclude(NON_NULL)
 public sealed interface Command {
-    /** The form in which members send it to each other and recordings keep it. */
-    JsonObject json();
+    /** The form in which members send it to each other and recordings keep it; {@link CommandReader} checks and reads it. */
+    default JsonObject json() {
+        return JsonBinder.toJson(this);
+    }
 
     /** The cluster that it is for; null if its alert tells that, or if a lane gives it to its own monitors. */
     default String cluster() {
@@ -61,15 +74,19 @@ public sealed interface Command {
      * @param asOf when the person gave it, if it has been under way since; it then takes on an outage only as that was then. Null for now
      * @param shownAt the time of the message whose button was pressed; null for the latest one that {@code via} has got
      */
+    @JsonTypeName("ack")
     record Acknowledge(
             String alertId,
-            String by,
-            String message,
-            Duration lasts,
+            @JsonProperty("acknowledged_by") String by,
+            @JsonProperty("ack_message") String message,
+            @JsonProperty("ack_for") Duration lasts,
             String answeredAt,
+
+            @JsonInclude(NON_DEFAULT) @JsonProperty("auto_ack")
             boolean auto,
+
             String via,
-            boolean setsDuration,
+            @JsonInclude(NON_DEFAULT) boolean setsDuration,
             Instant asOf,
             Instant shownAt)
             implements Command {
@@ -124,28 +141,11 @@ public sealed interface Command {
 
         @Override
         public JsonObject json() {
-            return encode(
-                    "ack",
-                    "alert_id",
-                    alertId,
-                    "acknowledged_by",
-                    by,
-                    "ack_message",
-                    message,
-                    "ack_for",
-                    lasts == null ? null : lasts.toMillis() + "ms",
-                    "answered_at",
-                    answeredAt,
-                    "auto_ack",
-                    auto ? true : null,
-                    "via",
-                    via == null || via.equals(answeredAt) ? null : via,
-                    "sets_duration",
-                    setsDuration ? true : null,
-                    "as_of",
-                    asOf == null ? null : asOf.toString(),
-                    "shown_at",
-                    shownAt == null ? null : shownAt.toString());
+            JsonObject json = Command.super.json();
+            if (Objects.equals(via, answeredAt)) {
+                json.remove("via");
+            }
+            return lasts == null ? json : json.put("ack_for", lasts.toMillis() + "ms");
         }
 
         /** The same with a duration that a person has chosen; null for no limit. */
@@ -161,16 +161,13 @@ public sealed interface Command {
      * @param message what the person says about it; null for nothing
      * @param givenBy ends only what was acknowledged under exactly this name, for whichever team; null for any name
      */
-    record Withdraw(String alertId, String by, String message, String givenBy) implements Command {
+    @JsonTypeName("withdraw_ack")
+    record Withdraw(
+            String alertId, @JsonProperty("requested_by") String by, String message, String givenBy)
+            implements Command {
         /** Whoever gave it. */
         public Withdraw(String alertId, String by, String message) {
             this(alertId, by, message, null);
-        }
-
-        @Override
-        public JsonObject json() {
-            return encode(
-                    "withdraw_ack", "alert_id", alertId, "requested_by", by, "message", message, "given_by", givenBy);
         }
     }
 
@@ -195,24 +192,17 @@ public sealed interface Command {
      *
      * @param via the name of that receiver
      */
-    record Unacknowledge(String alertId, String via) implements Command {
-        @Override
-        public JsonObject json() {
-            return encode("unack", "alert_id", alertId, "via", via);
-        }
-    }
+    @JsonTypeName("unack")
+    record Unacknowledge(String alertId, String via) implements Command {}
 
     /**
      * Resolves an alert.
      *
      * @param answeredAt as in {@link Acknowledge}
      */
-    record Resolve(String alertId, String by, String answeredAt) implements Command {
-        @Override
-        public JsonObject json() {
-            return encode("resolve", "alert_id", alertId, "resolved_by", by, "answered_at", answeredAt);
-        }
-    }
+    @JsonTypeName("resolve")
+    record Resolve(
+            String alertId, @JsonProperty("resolved_by") String by, String answeredAt) implements Command {}
 
     /**
      * Escalates an alert at once, which ends its acknowledgement, to the next level that reaches someone new, else to the next person of the rota. The person
@@ -222,7 +212,13 @@ public sealed interface Command {
      * @param to the rota or person to notify instead; null for whoever is next
      * @param unlessTaken whether it is refused if somebody else has acknowledged, for everybody or for the person's team
      */
-    record NextPerson(String alertId, String by, String to, boolean unlessTaken) implements Command {
+    @JsonTypeName("next_person")
+    record NextPerson(
+            String alertId,
+            @JsonProperty("requested_by") String by,
+            String to,
+            @JsonInclude(NON_DEFAULT) boolean unlessTaken)
+            implements Command {
         /** One that also ends the acknowledgement of a colleague. */
         public NextPerson(String alertId, String by, String to) {
             this(alertId, by, to, false);
@@ -236,16 +232,8 @@ public sealed interface Command {
         /** One that names someone is another command on the wire, so that an older member refuses it and does not wake another. */
         @Override
         public JsonObject json() {
-            return encode(
-                    to == null ? "next_person" : "escalate_to",
-                    "alert_id",
-                    alertId,
-                    "requested_by",
-                    by,
-                    "to",
-                    to,
-                    "unless_taken",
-                    unlessTaken ? true : null);
+            JsonObject json = Command.super.json();
+            return to == null ? json : json.put("what", "escalate_to");
         }
     }
 
@@ -254,32 +242,29 @@ public sealed interface Command {
      *
      * @param reason null for none
      */
-    record Forget(String cluster, String node, String by, String reason) implements Command {
-        @Override
-        public JsonObject json() {
-            return encode("forget", "cluster", cluster, "node", node, "forgotten_by", by, "reason", reason);
-        }
-    }
+    @JsonTypeName("forget")
+    record Forget(
+            String cluster,
+            String node,
+            @JsonProperty("forgotten_by") String by,
+            String reason) implements Command {}
 
     /**
      * Stops recovery actions for an alert.
      *
      * @param reason null for none
      */
-    record HandsOff(String alertId, String by, String reason) implements Command {
-        @Override
-        public JsonObject json() {
-            return encode("hands_off", "alert_id", alertId, "requested_by", by, "reason", reason);
-        }
-    }
+    @JsonTypeName("hands_off")
+    record HandsOff(
+            String alertId, @JsonProperty("requested_by") String by, String reason) implements Command {}
 
     /** The same for a node; the result is the alert that says so. */
-    record HandsOffNode(String cluster, String node, String by, String reason) implements Command {
-        @Override
-        public JsonObject json() {
-            return encode("hands_off", "cluster", cluster, "node", node, "requested_by", by, "reason", reason);
-        }
-    }
+    @JsonTypeName("hands_off")
+    record HandsOffNode(
+            String cluster,
+            String node,
+            @JsonProperty("requested_by") String by,
+            String reason) implements Command {}
 
     /**
      * Reports a change of some nodes, such as a deploy; the result is {@code {cluster, alert_ids, unknown_nodes}}.
@@ -287,19 +272,18 @@ public sealed interface Command {
      * @param message what was done, in a few words
      * @param by who reports it; null if that is unknown
      */
-    record ReportChange(String cluster, List<String> nodes, String message, String by) implements Command {
+    @JsonTypeName("change")
+    record ReportChange(
+            String cluster,
+            List<String> nodes,
+            String message,
+            @JsonProperty("reported_by") String by) implements Command {
         /** The most nodes of one report. */
         @Limit("nodes of a reported change")
         public static final int MOST_NODES = 2_000;
 
         public ReportChange {
             nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public JsonObject json() {
-            return encode(
-                    "change", "cluster", cluster, "nodes", new JsonArray(nodes), "message", message, "reported_by", by);
         }
     }
 
@@ -310,15 +294,15 @@ public sealed interface Command {
      * @param requestId a random text, which gives the alert a subject of its own
      * @param message what is wrong, in one line
      */
-    record Page(String requestId, String to, String message, String by) implements Command {
+    @JsonTypeName("page")
+    record Page(
+            String requestId,
+            String to,
+            String message,
+            @JsonProperty("requested_by") String by) implements Command {
         @Override
         public String cluster() {
             return Head.DEFAULT_CLUSTER;
-        }
-
-        @Override
-        public JsonObject json() {
-            return encode("page", "request_id", requestId, "to", to, "message", message, "requested_by", by);
         }
     }
 
@@ -360,17 +344,13 @@ public sealed interface Command {
             JsonObject json = command.json();
             JsonArray matchers = new JsonArray(
                     scope.alternatives().stream().map(SilenceJson::matchers).toList());
-            return json.mergeIn(encode(
-                    "limited",
-                    "command",
-                    json.getString("what"),
-                    "account",
-                    scope.account(),
-                    "account_matchers",
-                    matchers,
-                    "for_team",
-                    team));
+            return json.mergeIn(
+                    JsonBinder.toJson(new Keys("limited", json.getString("what"), scope.account(), matchers, team)));
         }
+
+        /** What it adds to the JSON of its command. */
+        @JsonInclude(NON_NULL)
+        private record Keys(String what, String command, String account, JsonArray accountMatchers, String forTeam) {}
     }
 
     /** What Tocsin itself tells a monitor. */
@@ -382,12 +362,8 @@ public sealed interface Command {
      * @param file with {@code line}, where the problem is
      * @param problem why they are not; null if they are
      */
-    record RulesVerdict(String cluster, String file, Integer line, String problem) implements Report {
-        @Override
-        public JsonObject json() {
-            return encode("verdict", "cluster", cluster, "file", file, "line", line, "problem", problem);
-        }
-    }
+    @JsonTypeName("verdict")
+    record RulesVerdict(String cluster, String file, Integer line, String problem) implements Report {}
 
     /**
      * Says with which problem a member keeps running; has no result.
@@ -396,24 +372,15 @@ public sealed interface Command {
      * @param problem null if it is over
      * @param critical whether its alert is critical, and not a warning
      */
-    record MemberProblem(String cluster, String subject, String problem, boolean critical) implements Report {
+    @JsonTypeName("problem")
+    record MemberProblem(
+            String cluster,
+            String subject,
+            String problem,
+            @JsonInclude(NON_DEFAULT) boolean critical) implements Report {
         /** For a warning. */
         public MemberProblem(String cluster, String subject, String problem) {
             this(cluster, subject, problem, false);
-        }
-
-        @Override
-        public JsonObject json() {
-            return encode(
-                    "problem",
-                    "cluster",
-                    cluster,
-                    "subject",
-                    subject,
-                    "problem",
-                    problem,
-                    "critical",
-                    critical ? true : null);
         }
     }
 
@@ -422,40 +389,21 @@ public sealed interface Command {
      *
      * @param number of the attempt for this alert
      */
+    @JsonTypeName("recovered")
     record Recovered(String cluster, String alertId, int number, RecoveryLog.Outcome outcome, String detail)
-            implements Report {
-        @Override
-        public JsonObject json() {
-            return encode(
-                    "recovered",
-                    "cluster",
-                    cluster,
-                    "alert_id",
-                    alertId,
-                    "number",
-                    number,
-                    "outcome",
-                    outcome.wire(),
-                    "detail",
-                    detail);
-        }
-    }
+            implements Report {}
 
     /** Passes on what was posted to an incoming webhook; the result is {@code {outcome, alert_id}}, and comes only once it is stored. */
     record Posted(String cluster, WebhookMessage message) implements Report {
         @Override
         public JsonObject json() {
-            return encode("webhook", "cluster", cluster).mergeIn(WebhookMessageJson.write(message));
+            return JsonObject.of("what", "webhook", "cluster", cluster).mergeIn(WebhookMessageJson.write(message));
         }
     }
 
     /** Says whether readings may expire and sources become silent. Enabling it expires at once whatever is overdue. */
-    record Expiry(boolean enabled) implements Report {
-        @Override
-        public JsonObject json() {
-            return encode("silence", "counts", enabled);
-        }
-    }
+    @JsonTypeName("silence")
+    record Expiry(@JsonProperty("counts") boolean enabled) implements Report {}
 
     /**
      * Says that nothing was received for a time that ends now, as the process was suspended or refused telemetry. It is repeated
@@ -465,36 +413,17 @@ public sealed interface Command {
      * @param wholeMs all of it
      * @param nextMs the time until the next such command at the latest; 0 if telemetry is accepted again
      */
-    record Pause(long lostMs, long wholeMs, long nextMs) implements Report {
+    @JsonTypeName("stood_still")
+    record Pause(long lostMs, @JsonProperty("refused_ms") long wholeMs, long nextMs) implements Report {
         /** One that is over, and of which nothing was told before. */
         public Pause(Duration length) {
             this(length.toMillis(), length.toMillis(), 0);
         }
-
-        @Override
-        public JsonObject json() {
-            return encode("stood_still", "lost_ms", lostMs, "refused_ms", wholeMs, "next_ms", nextMs);
-        }
     }
 
     /** Says how far the clock of this member has jumped in sum, negative for back, so that no node is blamed for it. */
-    record ClockJump(long sumMs) implements Report {
-        @Override
-        public JsonObject json() {
-            return encode("clock_jumped", "sum_ms", sumMs);
-        }
-    }
-
-    /** A command with those of its fields, given as name and value, that are not null. */
-    private static JsonObject encode(String what, Object... fields) {
-        JsonObject json = JsonObject.of("what", what);
-        for (int i = 0; i < fields.length; i += 2) {
-            if (fields[i + 1] != null) {
-                json.put((String) fields[i], fields[i + 1]);
-            }
-        }
-        return json;
-    }
+    @JsonTypeName("clock_jumped")
+    record ClockJump(long sumMs) implements Report {}
 
     /** What the owner of a cluster needs to carry out this command; null if every release does, or if it reports on Tocsin itself. */
     default Feature needs() {

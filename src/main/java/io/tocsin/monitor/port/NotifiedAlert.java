@@ -1,5 +1,6 @@
 package io.tocsin.monitor.port;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Headline;
 import io.tocsin.model.Life;
@@ -8,12 +9,13 @@ import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.model.WebhookAlert;
-import io.vertx.core.json.JsonObject;
+import io.tocsin.platform.json.JavaName;
+import io.tocsin.platform.json.Required;
 import java.time.Duration;
 import java.time.Instant;
 
 /**
- * An alert as one receiver knows it; see {@link Query#notified}.
+ * An alert as one receiver knows it, and as members send it to each other; see {@link Query#notified}.
  *
  * @param namedAs the id by which the message names it, which is that of an earlier alert if its problem has come back; null if the
  *     message does not name it
@@ -28,13 +30,13 @@ public record NotifiedAlert(
         String id,
         String namedAs,
         String group,
-        Duration within,
+        @Required @JsonProperty("within_ms") Duration within,
         String title,
-        Severity severity,
-        Instant firedAt,
+        @Required @JavaName Severity severity,
+        @Required Instant firedAt,
         Instant raisedAt,
-        boolean acknowledged,
-        boolean suppressed) {
+        @Required boolean acknowledged,
+        @Required boolean suppressed) {
     /** The default {@code group_wait}. A storm is one storm also if its route does not group, or names a shorter time. */
     private static final Duration LEAST_WITHIN = Duration.ofSeconds(30);
 
@@ -66,36 +68,5 @@ public record NotifiedAlert(
                 rise == null ? null : rise.at(),
                 alert.acknowledged() || forTeam,
                 !life.phase().mayNotify());
-    }
-
-    /** The form in which members send it to each other. */
-    public JsonObject json() {
-        return new JsonObject()
-                .put("id", id)
-                .put("named_as", namedAs)
-                .put("group", group)
-                .put("within_ms", within.toMillis())
-                .put("title", title)
-                .put("severity", severity.name())
-                .put("fired_at", firedAt.toString())
-                .put("raised_at", raisedAt == null ? null : raisedAt.toString())
-                .put("acknowledged", acknowledged)
-                .put("suppressed", suppressed);
-    }
-
-    /** Reads its {@link #json}. */
-    public static NotifiedAlert of(JsonObject json) {
-        String raisedAt = json.getString("raised_at");
-        return new NotifiedAlert(
-                json.getString("id"),
-                json.getString("named_as"),
-                json.getString("group"),
-                Duration.ofMillis(json.getLong("within_ms")),
-                json.getString("title"),
-                Severity.valueOf(json.getString("severity")),
-                Instant.parse(json.getString("fired_at")),
-                raisedAt == null ? null : Instant.parse(raisedAt),
-                json.getBoolean("acknowledged"),
-                json.getBoolean("suppressed"));
     }
 }

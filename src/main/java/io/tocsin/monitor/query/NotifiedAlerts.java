@@ -7,6 +7,7 @@ import io.tocsin.model.Limit;
 import io.tocsin.model.Route;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.port.NotifiedAlert;
+import io.tocsin.platform.json.JsonBinder;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -47,12 +48,12 @@ final class NotifiedAlerts {
                 }
             }
         }
-        return new JsonArray(found.stream()
+        return JsonBinder.toJsonArray(found.stream()
                 .sorted(Comparator.comparing((Found one) -> one.namedAs == null)
                         .thenComparing(one -> !types.contains(one.life.alert().alertType()))
                         .thenComparing(one -> one.life.alert().acknowledged()))
                 .limit(MOST)
-                .map(one -> describe(one, receiver).json())
+                .map(one -> describe(one, receiver))
                 .toList());
     }
 
