@@ -226,7 +226,7 @@ class ArchitectureTest {
             silence          | model platform.settings                |                                         | what suppresses an alert is a pure function
             plugin           | model bus platform..                   | io.vertx.core.. io.micrometer.. io.netty.. | a user's verticle reaches Tocsin by the event bus alone
             store.outbox     | model                                  |                                         | what a receiver is told is decided without SQL, threads and clock
-            oncall           | model silence platform.settings        |                                         | who is notified at a time is a pure function
+            oncall           | model silence platform.json platform.settings |                                         | who is notified at a time is a pure function
             evaluate..       | model oncall silence platform.binary   | org.kie.. org.drools.. org.objectweb.asm.. | rules decide by facts alone: no bus, no store, no clock
             evaluate.exceptions | model                               |                                         | which exceptions apply depends on names and labels alone
             evaluate.routes  | model oncall silence                   |                                         | which rows fit an alert at a time is a pure function
@@ -591,6 +591,10 @@ class ArchitectureTest {
                 Map.entry("RuleOutline", "the parts of a rule in its file"),
                 Map.entry("Preset", "the keys of the file of a preset"),
                 Map.entry("RecordingHeader", row),
+                Map.entry("RecordingHeader$Json", row),
+                Map.entry("ClusterSnapshotJson", row),
+                Map.entry("SettingsCodec$SilenceJson", row),
+                Map.entry("RotaJson$LayerJson", row),
                 Map.entry("AuditLog$Entry", row),
                 Map.entry("AlertSummary", row),
                 Map.entry("ClusterSnapshot", "one component a table that a claim reads"),

@@ -1,15 +1,23 @@
 package io.tocsin.oncall;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.tocsin.platform.json.Required;
 import java.time.Instant;
 
 /**
- * A time in which a person is away, and is passed over as long as somebody else can be notified.
+ * A time in which a person is away, and is passed over as long as somebody else can be notified. The store,
+ * recordings and the API have the same JSON of it.
  *
  * @param from its first instant
  * @param until the first instant after it; equal to {@code from} if it was ended before it began
  * @param createdBy who has entered it
  */
-public record Absence(String id, String person, Instant from, Instant until, String createdBy) {
+public record Absence(
+        String id,
+        String person,
+        @Required @JsonProperty("starts_at") Instant from,
+        @Required @JsonProperty("ends_at") Instant until,
+        String createdBy) {
     /** Whether it lasts at an instant. */
     public boolean includes(Instant at) {
         return !at.isBefore(from) && at.isBefore(until);

@@ -1,5 +1,8 @@
 package io.tocsin.oncall;
 
+import static com.fasterxml.jackson.annotation.JsonFormat.Shape.ARRAY;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
 import io.tocsin.model.Takeover;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import java.time.Instant;
@@ -17,6 +20,7 @@ import java.util.function.Predicate;
  * @param from its first instant
  * @param to the first instant after it
  */
+@JsonFormat(shape = ARRAY)
 public record Duty(String rota, Instant from, Instant to) {
     /** By person, the duties within a time, earliest first. They are as planned, whether the person can be reached or not. */
     public static Map<String, List<Duty>> byPerson(

@@ -1,8 +1,16 @@
 package io.tocsin.oncall;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.model.WeekTime;
+import io.tocsin.platform.json.JavaName;
+import io.tocsin.platform.json.Required;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,7 +128,13 @@ public record OnCallSettings(
      * @param every at which interval it is notified again until an acknowledgement; null for never
      * @param least the lowest severity that it is notified of; null for any
      */
-    public record Contact(String receiver, Duration after, Duration every, Severity least) {
+    @JsonPropertyOrder({"receiver", "after_ms", "min_severity"})
+    @JsonInclude(NON_NULL)
+    public record Contact(
+            String receiver,
+            @Required @JsonProperty("after_ms") Duration after,
+            @JsonProperty("every_ms") Duration every,
+            @JavaName @JsonProperty("min_severity") Severity least) {
         private static final Pattern WRITTEN = Pattern.compile(
                 "(\\S+)(?:\\s+now|\\s+after\\s+(\\S+))?(?:\\s+every\\s+(\\S+))?(?:\\s+if\\s+(\\S+))?",
                 Pattern.CASE_INSENSITIVE);
@@ -418,7 +432,13 @@ public record OnCallSettings(
      * @param to their end, on the next day unless it is later than {@code from}
      * @param onHolidays whether they begin on holidays even if Sunday is not among the days
      */
-    public record Hours(Set<DayOfWeek> days, LocalTime from, LocalTime to, boolean onHolidays) {
+    public record Hours(
+            Set<DayOfWeek> days,
+            @Required LocalTime from,
+            @Required LocalTime to,
+
+            @JsonInclude(NON_DEFAULT) @JsonProperty("holiday")
+            boolean onHolidays) {
         /** {@link #around} knows every beginning and end for at least this long. */
         public static final Duration KNOWN_AHEAD = Duration.ofDays(6);
 

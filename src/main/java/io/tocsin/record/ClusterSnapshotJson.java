@@ -1,212 +1,141 @@
 package io.tocsin.record;
 
+import static com.fasterxml.jackson.annotation.JsonFormat.Shape.ARRAY;
+import static io.tocsin.record.SettingsCodec.map;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
 import io.tocsin.bus.LabelsJson;
 import io.tocsin.bus.LifeJson;
-import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Change;
 import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
+import io.tocsin.platform.json.OrEmpty;
+import io.tocsin.platform.json.Required;
 import io.tocsin.store.ClusterSnapshot;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** The JSON of a {@link RecordingEntry.Opened} entry: the state of a monitor and the texts of its rules. */
-final class ClusterSnapshotJson {
-    private final LifeJson lifeJson = new LifeJson();
+record ClusterSnapshotJson(
+        @Required long epoch,
+        List<AlertTexts> open,
+        List<AlertTexts> muted,
+        @OrEmpty List<AlertTexts> recovered,
+        @OrEmpty List<AlertTexts> unreported,
+        @OrEmpty List<AlertTexts> interrupted,
+        @OrEmpty List<Map<String, Object>> changes,
+        @OrEmpty List<String> readings,
+        List<CountJson> lives,
+        long lifeFloor,
+        List<SourceJson> sources,
+        List<FiredJson> fired,
+        @Required Map<String, String> texts) {
+    private static final LifeJson STORED = new LifeJson();
 
-    String write(RecordingEntry.Opened opened) {
+    /** The stored texts of an alert. */
+    record AlertTexts(String alert, String tracking, String because) {
+        static AlertTexts of(Life life) {
+            return new AlertTexts(
+                    Redaction.alertOrReasons(life, STORED.alert(life.alert())),
+                    Redaction.tracking(life, STORED.tracking(life.tracking())),
+                    Redaction.alertOrReasons(life, STORED.because(life.because())));
+        }
+
+        Life life() {
+            return new Life(STORED.alert(alert), STORED.tracking(tracking), STORED.because(because));
+        }
+    }
+
+    @JsonFormat(shape = ARRAY)
+    record CountJson(
+            String alertType, String subject, @Required long life) {}
+
+    record SourceJson(
+            String node,
+            String check,
+            @Required Instant lastSeen,
+            @Required boolean silent,
+            @Required long ttlMs,
+            int transience,
+            String labels) {
+        static SourceJson of(SeenSource one) {
+            return new SourceJson(
+                    one.node(),
+                    one.check(),
+                    one.lastSeen(),
+                    one.silent(),
+                    one.ttlMillis(),
+                    one.transientNodesId(),
+                    LabelsJson.write(one.labels()));
+        }
+
+        SeenSource source() {
+            return new SeenSource(node, check, lastSeen, silent, ttlMs, transience, LabelsJson.read(labels));
+        }
+    }
+
+    /** In recordings of earlier versions, it ends after {@code at}. */
+    @JsonFormat(shape = ARRAY)
+    record FiredJson(
+            String alertType,
+            String subject,
+            String node,
+            @Required Instant at,
+            Severity severity,
+            Instant ended) {
+        static FiredJson of(ClusterSnapshot.Fired one) {
+            return new FiredJson(
+                    one.key().alertType(), one.key().subject(), one.node(), one.at(), one.severity(), one.ended());
+        }
+
+        ClusterSnapshot.Fired fired(String cluster) {
+            return new ClusterSnapshot.Fired(new AlertKey(cluster, alertType, subject), node, at, severity, ended);
+        }
+    }
+
+    static ClusterSnapshotJson of(RecordingEntry.Opened opened) {
         ClusterSnapshot snapshot = opened.snapshot();
-        JsonArray lives = new JsonArray();
-        snapshot.lives()
-                .forEach((key, life) -> lives.add(
-                        new JsonArray().add(key.alertType()).add(key.subject()).add(life)));
-        JsonArray sources = new JsonArray();
-        snapshot.sources()
-                .forEach(source -> sources.add(new JsonObject()
-                        .put("node", source.node())
-                        .put("check", source.check())
-                        .put("last_seen", source.lastSeen().toString())
-                        .put("silent", source.silent())
-                        .put("ttl_ms", source.ttlMillis())
-                        .put("transience", source.transientNodesId())
-                        .put("labels", LabelsJson.write(source.labels()))));
-        JsonArray fired = new JsonArray();
-        snapshot.fired()
-                .forEach(one -> fired.add(new JsonArray()
-                        .add(one.key().alertType())
-                        .add(one.key().subject())
-                        .add(one.node())
-                        .add(one.at().toString())
-                        .add(one.severity() == null ? null : one.severity().wire())
-                        .add(one.ended() == null ? null : one.ended().toString())));
-        return new JsonObject()
-                .put("epoch", snapshot.epoch())
-                .put("open", encodeLives(snapshot.open()))
-                .put("muted", encodeLives(snapshot.muted()))
-                .put("recovered", encodeLives(snapshot.recovered()))
-                .put("unreported", encodeLives(snapshot.unreported()))
-                .put("interrupted", encodeLives(snapshot.interrupted()))
-                .put(
-                        "changes",
-                        new JsonArray(
-                                snapshot.changes().stream().map(Change::encode).toList()))
-                .put(
-                        "readings",
-                        new JsonArray(snapshot.readings().stream()
-                                .map(one -> lifeJson.telemetry(Redaction.telemetry(one)))
-                                .toList()))
-                .put("lives", lives)
-                .put("life_floor", snapshot.lifeFloor())
-                .put("sources", sources)
-                .put("fired", fired)
-                .put("texts", new JsonObject(new LinkedHashMap<>(opened.ruleTexts())))
-                .encode();
+        return new ClusterSnapshotJson(
+                snapshot.epoch(),
+                map(snapshot.open(), AlertTexts::of),
+                map(snapshot.muted(), AlertTexts::of),
+                map(snapshot.recovered(), AlertTexts::of),
+                map(snapshot.unreported(), AlertTexts::of),
+                map(snapshot.interrupted(), AlertTexts::of),
+                map(snapshot.changes(), Change::encode),
+                map(snapshot.readings(), one -> STORED.telemetry(Redaction.telemetry(one))),
+                map(
+                        snapshot.lives().entrySet(),
+                        one -> new CountJson(
+                                one.getKey().alertType(), one.getKey().subject(), one.getValue())),
+                snapshot.lifeFloor(),
+                map(snapshot.sources(), SourceJson::of),
+                map(snapshot.fired(), FiredJson::of),
+                opened.ruleTexts());
     }
 
-    ClusterSnapshot readSnapshot(String cluster, JsonObject json) {
-        Map<AlertKey, Long> lives = new HashMap<>();
-        for (Object one : json.getJsonArray("lives")) {
-            JsonArray life = (JsonArray) one;
-            lives.put(new AlertKey(cluster, life.getString(0), life.getString(1)), life.getLong(2));
-        }
-        List<SeenSource> sources = new ArrayList<>();
-        for (Object one : json.getJsonArray("sources")) {
-            JsonObject source = (JsonObject) one;
-            sources.add(new SeenSource(
-                    source.getString("node"),
-                    source.getString("check"),
-                    Instant.parse(source.getString("last_seen")),
-                    source.getBoolean("silent"),
-                    source.getLong("ttl_ms"),
-                    source.getInteger("transience", 0),
-                    LabelsJson.read(source.getString("labels"))));
-        }
-        List<ClusterSnapshot.Fired> fired = new ArrayList<>();
-        for (Object one : json.getJsonArray("fired")) {
-            JsonArray firing = (JsonArray) one;
-            fired.add(new ClusterSnapshot.Fired(
-                    new AlertKey(cluster, firing.getString(0), firing.getString(1)),
-                    firing.getString(2),
-                    Instant.parse(firing.getString(3)),
-                    // recordings of earlier versions end here
-                    firing.size() < 6 || firing.getString(4) == null
-                            ? null
-                            : Severity.valueOf(firing.getString(4).toUpperCase(Locale.ROOT)),
-                    firing.size() < 6 || firing.getString(5) == null ? null : Instant.parse(firing.getString(5))));
-        }
+    /** @param state the part that has frames of its own */
+    ClusterSnapshot snapshot(String cluster, Map<Integer, byte[]> state) {
+        Map<AlertKey, Long> counts = new HashMap<>();
+        lives.forEach(one -> counts.put(new AlertKey(cluster, one.alertType(), one.subject()), one.life()));
         return new ClusterSnapshot(
-                        json.getLong("epoch"),
-                        decodeLives(json.getJsonArray("open")),
-                        lives,
-                        sources,
-                        fired,
-                        decodeLives(json.getJsonArray("muted")),
-                        // recordings of earlier versions have none
-                        decodeLives(json.getJsonArray("recovered", new JsonArray())),
-                        json.getLong("life_floor", 0L),
-                        decodeLives(json.getJsonArray("unreported", new JsonArray())))
-                .withInterrupted(decodeLives(json.getJsonArray("interrupted", new JsonArray())))
-                .withChanges(json.getJsonArray("changes", new JsonArray()).stream()
-                        .map(one -> Change.decode(((JsonObject) one).getMap()))
-                        .toList())
-                .withReadings(json.getJsonArray("readings", new JsonArray()).stream()
-                        .map(one -> (Reading) lifeJson.telemetry((String) one))
-                        .toList());
-    }
-
-    /** A detail without its settings and readings. */
-    String write(RecordingEntry.Detail detail) {
-        JsonObject json = new JsonObject()
-                .put("quarantined", new JsonObject(new TreeMap<>(detail.quarantined())))
-                .put("whole", detail.whole());
-        ResumePoint resume = detail.resume();
-        if (resume != null) {
-            JsonArray sources = new JsonArray();
-            resume.sources()
-                    .forEach(one -> sources.add(new JsonArray()
-                            .add(one.name())
-                            .add(one.lastSeen())
-                            .add(one.shownLastSeen())
-                            .add(one.graceUntil())
-                            .add(one.silent())
-                            .add(one.silentSince())
-                            .add(one.heard())
-                            .add(new JsonObject(new TreeMap<>(one.labels())))));
-            json.put("started_at", resume.startedAt().toString())
-                    .put("expiry", resume.expiryEnabled())
-                    .put("sources", sources)
-                    .put(
-                            "alerts",
-                            new JsonArray(resume.alerts().stream()
-                                    .map(one -> Redaction.alert(one, lifeJson.alert(one)))
-                                    .toList()));
-        }
-        return json.encode();
-    }
-
-    RecordingEntry.Detail readDetail(JsonObject json, RecordedSettings settings, List<Reading> readings) {
-        ResumePoint resume = null;
-        if (json.containsKey("started_at")) {
-            List<ResumePoint.SourceTimes> sources = json.getJsonArray("sources").stream()
-                    .map(JsonArray.class::cast)
-                    .map(one -> new ResumePoint.SourceTimes(
-                            one.getString(0),
-                            one.getLong(1),
-                            one.getLong(2),
-                            one.getLong(3),
-                            one.getBoolean(4),
-                            one.getLong(5),
-                            one.getBoolean(6),
-                            SettingsCodec.texts(one.getJsonObject(7))))
-                    .toList();
-            resume = new ResumePoint(
-                    Instant.parse(json.getString("started_at")),
-                    json.getBoolean("expiry"),
-                    readings,
-                    sources,
-                    json.getJsonArray("alerts").stream()
-                            .map(one -> lifeJson.alert((String) one))
-                            .toList());
-        }
-        return new RecordingEntry.Detail(
-                settings, SettingsCodec.texts(json.getJsonObject("quarantined")), resume, json.getBoolean("whole"));
-    }
-
-    private JsonArray encodeLives(List<Life> lives) {
-        JsonArray json = new JsonArray();
-        lives.forEach(life -> json.add(new JsonObject()
-                .put("alert", Redaction.alertOrReasons(life, lifeJson.alert(life.alert())))
-                .put("tracking", Redaction.tracking(life, lifeJson.tracking(life.tracking())))
-                .put("because", Redaction.alertOrReasons(life, lifeJson.because(life.because())))));
-        return json;
-    }
-
-    private List<Life> decodeLives(JsonArray json) {
-        List<Life> lives = new ArrayList<>();
-        for (Object one : json) {
-            JsonObject life = (JsonObject) one;
-            lives.add(new Life(
-                    lifeJson.alert(life.getString("alert")),
-                    lifeJson.tracking(life.getString("tracking")),
-                    lifeJson.because(life.getString("because"))));
-        }
-        return lives;
-    }
-
-    Map<String, String> readRuleTexts(JsonObject json) {
-        Map<String, String> texts = new HashMap<>();
-        json.getJsonObject("texts").forEach(text -> texts.put(text.getKey(), (String) text.getValue()));
-        return texts;
+                epoch,
+                map(open, AlertTexts::life),
+                counts,
+                map(sources, SourceJson::source),
+                map(fired, one -> one.fired(cluster)),
+                map(muted, AlertTexts::life),
+                map(recovered, AlertTexts::life),
+                lifeFloor,
+                map(unreported, AlertTexts::life),
+                state,
+                map(interrupted, AlertTexts::life),
+                map(changes, Change::decode),
+                map(readings, one -> (Reading) STORED.telemetry(one)));
     }
 }

@@ -2,6 +2,7 @@ package io.tocsin.record;
 
 import io.tocsin.model.Telemetry;
 import io.tocsin.platform.binary.BinaryWriter;
+import io.tocsin.platform.json.JsonBinder;
 
 /**
  * Encodes the entries of one file: each is its kind, the lane, the instant as a difference to the previous one, and the content of
@@ -24,7 +25,6 @@ final class EntryWriter {
     private final BinaryWriter out = new BinaryWriter();
     private final StringTable strings = new StringTable();
     private final TelemetryWriter telemetry = new TelemetryWriter(out, strings, true);
-    private final ClusterSnapshotJson json = new ClusterSnapshotJson();
     private final SettingsCodec settings = new SettingsCodec();
 
     /** The encoded entries; the caller clears it once they are written. */
@@ -57,7 +57,7 @@ final class EntryWriter {
             strings.write(out, opened.cluster());
             strings.write(out, opened.ruleHash());
             out.writeByte(opened.continued() ? 1 : 0);
-            out.writeText(json.write(opened));
+            out.writeText(JsonBinder.encode(ClusterSnapshotJson.of(opened)));
         } else if (entry instanceof RecordingEntry.Command command) {
             begin(COMMAND, command);
             strings.write(out, command.cluster());
@@ -90,7 +90,7 @@ final class EntryWriter {
     void writeDetail(RecordingEntry.Opened opened) {
         begin(DETAIL, opened);
         out.writeText(settings.write(opened.detail().settings()));
-        out.writeText(json.write(opened.detail()));
+        out.writeText(JsonBinder.encode(DetailJson.of(opened.detail())));
         out.writeVarint(opened.readings().size());
         opened.readings().forEach(reading -> telemetry.write(Redaction.telemetry(reading), opened.at()));
     }

@@ -5,8 +5,8 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.platform.binary.BinaryReader;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.store.ClusterSnapshot;
-import io.vertx.core.json.JsonObject;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -241,7 +241,6 @@ public final class RecordingFileReader implements AutoCloseable {
         private final BinaryReader in = new BinaryReader();
         private final StringTable strings = new StringTable();
         private final TelemetryReader telemetry = new TelemetryReader(in, strings);
-        private final ClusterSnapshotJson json = new ClusterSnapshotJson();
         /** The blocks of the next {@link RecordingEntry.Opened}. */
         private final Map<Integer, byte[]> state = new HashMap<>();
 
@@ -304,21 +303,20 @@ public final class RecordingFileReader implements AutoCloseable {
             String cluster = strings.read(in);
             String hash = strings.read(in);
             boolean continued = in.readByte() == 1;
-            JsonObject written = new JsonObject(in.readText());
-            ClusterSnapshot snapshot = json.readSnapshot(cluster, written).withState(state);
+            ClusterSnapshotJson written = JsonBinder.decode(in.readText(), ClusterSnapshotJson.class);
+            ClusterSnapshot snapshot = written.snapshot(cluster, state);
             state.clear();
             RecordingEntry.Detail own = detail;
             detail = null;
-            return new RecordingEntry.Opened(
-                    lane, at, cluster, hash, snapshot, continued, json.readRuleTexts(written), own);
+            return new RecordingEntry.Opened(lane, at, cluster, hash, snapshot, continued, written.texts(), own);
         }
 
         private RecordingEntry.Detail detail(Instant at) {
             RecordedSettings inForce = settings.read(in.readText());
-            JsonObject written = new JsonObject(in.readText());
+            DetailJson written = JsonBinder.decode(in.readText(), DetailJson.class);
             List<Reading> readings =
                     messages(at).stream().map(Reading.class::cast).toList();
-            return json.readDetail(written, inForce, readings);
+            return written.detail(inForce, readings);
         }
 
         private RecordingEntry command(int lane, Instant at) {

@@ -1,20 +1,21 @@
 package io.tocsin.record;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tocsin.model.Topology;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.service.OnCallJson;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.platform.json.OrEmpty;
+import io.tocsin.platform.json.Required;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The header of a recording file: the settings that a monitor needs besides its rules.
@@ -58,21 +59,12 @@ public record RecordingHeader(
      * @param labels labels that a reading of the node must have
      * @param after how long a node must be silent
      */
-    public record TransientNodes(String node, Map<String, String> labels, Duration after) {
+    public record TransientNodes(
+            String node,
+            Map<String, String> labels,
+            @Required @JsonProperty("after_ms") Duration after) {
         public TransientNodes {
             labels = Map.copyOf(labels);
-        }
-
-        private JsonObject json() {
-            JsonObject pairs = new JsonObject();
-            labels.forEach(pairs::put);
-            return new JsonObject().put("node", node).put("labels", pairs).put("after_ms", after.toMillis());
-        }
-
-        private static TransientNodes of(JsonObject json) {
-            Map<String, String> labels = new LinkedHashMap<>();
-            json.getJsonObject("labels").forEach(label -> labels.put(label.getKey(), (String) label.getValue()));
-            return new TransientNodes(json.getString("node"), labels, Duration.ofMillis(json.getLong("after_ms")));
         }
     }
 
@@ -137,63 +129,53 @@ public record RecordingHeader(
     }
 
     String write() {
-        JsonArray clusters = new JsonArray();
-        topologies
-                .values()
-                .forEach(topology -> clusters.add(new JsonObject()
-                        .put("cluster", topology.cluster())
-                        .put("nodes", topology.nodes())
-                        .put("quorum", topology.quorum())));
-        return new JsonObject()
-                .put("recording", recording.toString())
-                .put("number", number)
-                .put("rule_hash", ruleHash)
-                .put("default_ttl_ms", defaultTtl.toMillis())
-                .put("stale_after_ms", staleAfter.toMillis())
-                .put("max_series", maxSeries)
-                .put("timing_window_ms", timingWindow.toMillis())
-                .put("receivers", new ArrayList<>(new TreeSet<>(receivers)))
-                .put("clusters", clusters)
-                .put("zone", zone.getId())
-                .put(
-                        "transient_nodes",
-                        new JsonArray(transientNodes.stream()
-                                .map(TransientNodes::json)
-                                .toList()))
-                .put("oncall", OnCallJson.write(onCall))
-                .encode();
+        return JsonBinder.encode(new Json(
+                recording,
+                number,
+                ruleHash,
+                defaultTtl,
+                staleAfter,
+                maxSeries,
+                timingWindow,
+                receivers,
+                List.copyOf(topologies.values()),
+                zone,
+                transientNodes,
+                OnCallJson.of(onCall)));
     }
 
     static RecordingHeader read(String text) {
-        JsonObject json = new JsonObject(text);
-        Map<String, Topology> topologies = new LinkedHashMap<>();
-        for (Object topology : json.getJsonArray("clusters")) {
-            JsonObject cluster = (JsonObject) topology;
-            topologies.put(
-                    cluster.getString("cluster"),
-                    new Topology(
-                            cluster.getString("cluster"),
-                            names(cluster.getJsonArray("nodes")),
-                            cluster.getInteger("quorum")));
-        }
-        return new RecordingHeader(
-                Instant.parse(json.getString("recording")),
-                json.getInteger("number"),
-                json.getString("rule_hash"),
-                Duration.ofMillis(json.getLong("default_ttl_ms")),
-                Duration.ofMillis(json.getLong("stale_after_ms")),
-                json.getInteger("max_series"),
-                Duration.ofMillis(json.getLong("timing_window_ms", 10_000L)),
-                Set.copyOf(names(json.getJsonArray("receivers"))),
-                topologies,
-                json.containsKey("zone") ? ZoneId.of(json.getString("zone")) : ZoneOffset.UTC,
-                json.getJsonArray("transient_nodes", new JsonArray()).stream()
-                        .map(one -> TransientNodes.of((JsonObject) one))
-                        .toList(),
-                OnCallJson.read(json.getJsonObject("oncall")));
+        return JsonBinder.decode(text, Json.class).header();
     }
 
-    private static List<String> names(JsonArray array) {
-        return array.stream().map(String.class::cast).toList();
+    /** The header in a file. That of an earlier release may lack the timing window, and all after the clusters. */
+    private record Json(
+            @Required Instant recording,
+            @Required int number,
+            String ruleHash,
+            @Required @JsonProperty("default_ttl_ms") Duration defaultTtl,
+            @Required @JsonProperty("stale_after_ms") Duration staleAfter,
+            @Required int maxSeries,
+            @JsonProperty("timing_window_ms") Duration timingWindow,
+            Set<String> receivers,
+            List<Topology> clusters,
+            ZoneId zone,
+            @OrEmpty List<TransientNodes> transientNodes,
+            OnCallJson oncall) {
+        RecordingHeader header() {
+            return new RecordingHeader(
+                    recording,
+                    number,
+                    ruleHash,
+                    defaultTtl,
+                    staleAfter,
+                    maxSeries,
+                    Objects.requireNonNullElse(timingWindow, Duration.ofSeconds(10)),
+                    receivers,
+                    clusters.stream().collect(Collectors.toMap(Topology::cluster, topology -> topology)),
+                    Objects.requireNonNullElse(zone, ZoneOffset.UTC),
+                    transientNodes,
+                    OnCallJson.settings(oncall));
+        }
     }
 }

@@ -1,20 +1,27 @@
 package io.tocsin.record;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Takeover;
+import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.service.OnCallJson;
+import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.platform.json.OrEmpty;
+import io.tocsin.platform.json.Required;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.silence.SilenceIndex;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.DayOfWeek;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,7 +31,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Writes or reads the {@link RecordedSettings} of one file. Each is JSON with only what differs from the one before, as all clusters
@@ -38,221 +44,188 @@ final class SettingsCodec {
     private RecordedSettings last = new RecordedSettings(null, Map.of(), SilenceIndex.NONE, null, null);
 
     String write(RecordedSettings next) {
-        JsonObject json = new JsonObject();
-        if (!next.ruleHash().equals(last.ruleHash())) {
-            json.put("rule_hash", next.ruleHash());
-            if (ruleFiles.putIfAbsent(next.ruleHash(), Map.of()) == null) {
-                json.put("rule_files", new JsonObject(new TreeMap<>(next.ruleFiles())));
-            }
-        }
-        if (next.silences() != last.silences()) {
-            json.put("silences", difference(last.silences(), next.silences()));
-        }
-        if (next.recipients() != last.recipients()) {
-            json.put("recipients", json(next.recipients()));
-        }
-        if (!next.outputs().equals(last.outputs())) {
-            json.put("outputs", next.outputs());
-        }
+        boolean otherRules = !next.ruleHash().equals(last.ruleHash());
+        boolean newRules = otherRules && ruleFiles.putIfAbsent(next.ruleHash(), Map.of()) == null;
+        Difference difference = new Difference(
+                otherRules ? next.ruleHash() : null,
+                newRules ? new TreeMap<>(next.ruleFiles()) : null,
+                next.silences() == last.silences() ? null : SilenceChanges.between(last.silences(), next.silences()),
+                next.recipients() == last.recipients() ? null : RecipientsJson.of(next.recipients()),
+                next.outputs().equals(last.outputs()) ? null : next.outputs());
         last = next;
-        return json.encode();
+        return JsonBinder.encode(difference);
     }
 
     RecordedSettings read(String text) {
-        JsonObject json = new JsonObject(text);
-        String hash = json.getString("rule_hash", last.ruleHash());
-        if (json.containsKey("rule_files")) {
-            ruleFiles.put(hash, texts(json.getJsonObject("rule_files")));
+        Difference json = JsonBinder.decode(text, Difference.class);
+        String hash = json.ruleHash() == null ? last.ruleHash() : json.ruleHash();
+        if (json.ruleFiles() != null) {
+            ruleFiles.put(hash, json.ruleFiles());
         }
         last = new RecordedSettings(
                 hash,
                 ruleFiles.get(hash),
-                json.containsKey("silences")
-                        ? changed(last.silences(), json.getJsonObject("silences"))
-                        : last.silences(),
-                json.containsKey("recipients") ? recipients(json.getJsonObject("recipients")) : last.recipients(),
-                json.getString("outputs", last.outputs()));
+                json.silences() == null ? last.silences() : json.silences().applyTo(last.silences()),
+                json.recipients() == null
+                        ? last.recipients()
+                        : json.recipients().recipients(),
+                json.outputs() == null ? last.outputs() : json.outputs());
         return last;
     }
 
-    private static JsonObject difference(SilenceIndex before, SilenceIndex after) {
-        Map<String, Silence> gone = new HashMap<>();
-        before.silences().forEach(one -> gone.put(one.id(), one));
-        JsonArray added = new JsonArray();
-        for (Silence one : after.silences()) {
-            if (!one.equals(gone.remove(one.id()))) {
-                added.add(json(one));
+    /** Each component is null if it has not changed. */
+    @JsonInclude(NON_NULL)
+    private record Difference(
+            String ruleHash,
+            Map<String, String> ruleFiles,
+            SilenceChanges silences,
+            RecipientsJson recipients,
+            String outputs) {}
+
+    /** The silences that have changed, the ids of those that are gone, and all maintenance windows. */
+    private record SilenceChanges(List<SilenceJson> added, List<String> removed, List<WindowJson> windows) {
+        static SilenceChanges between(SilenceIndex before, SilenceIndex after) {
+            Map<String, Silence> gone = new HashMap<>();
+            before.silences().forEach(one -> gone.put(one.id(), one));
+            List<SilenceJson> added = new ArrayList<>();
+            for (Silence one : after.silences()) {
+                if (!one.equals(gone.remove(one.id()))) {
+                    added.add(SilenceJson.of(one));
+                }
             }
+            return new SilenceChanges(added, List.copyOf(gone.keySet()), map(after.windows(), WindowJson::of));
         }
-        return JsonObject.of(
-                "added", added,
-                "removed", array(gone.keySet(), id -> id),
-                "windows", array(after.windows(), SettingsCodec::json));
-    }
 
-    private static SilenceIndex changed(SilenceIndex before, JsonObject json) {
-        return before.with(objects(json.getJsonArray("added"), SettingsCodec::silence), names(json, "removed"))
-                .withWindows(objects(json.getJsonArray("windows"), SettingsCodec::window));
-    }
-
-    private static JsonObject json(Silence silence) {
-        JsonObject json = new JsonObject()
-                .put("id", silence.id())
-                .put("matchers", array(silence.matchers(), SettingsCodec::json))
-                .put("starts_at", silence.startsAt().toString())
-                .put("ends_at", silence.endsAt().toString())
-                .put("created_by", silence.createdBy())
-                .put("comment", silence.comment())
-                .put("updated_at", silence.updatedAt().toString());
-        if (!silence.createdAt().equals(silence.updatedAt())) {
-            json.put("created_at", silence.createdAt().toString());
+        SilenceIndex applyTo(SilenceIndex before) {
+            return before.with(map(added, SilenceJson::silence), removed).withWindows(map(windows, WindowJson::window));
         }
-        return silence.accountMatchers().isEmpty()
-                ? json
-                : json.put("account", JsonObject.of("matchers", array(silence.accountMatchers(), SettingsCodec::json)));
     }
 
-    private static Silence silence(JsonObject json) {
-        return new Silence(
-                json.getString("id"),
-                matchers(json),
-                instant(json, "starts_at"),
-                instant(json, "ends_at"),
-                json.getString("created_by"),
-                json.getString("comment"),
-                instant(json, "updated_at"),
-                json.containsKey("account") ? matchers(json.getJsonObject("account")) : List.of(),
-                instant(json, json.containsKey("created_at") ? "created_at" : "updated_at"),
-                null);
+    /** @param createdAt null if it is {@code updatedAt} */
+    private record SilenceJson(
+            String id,
+            List<MatcherJson> matchers,
+            @Required Instant startsAt,
+            @Required Instant endsAt,
+            String createdBy,
+            String comment,
+            @Required Instant updatedAt,
+            @JsonInclude(NON_NULL) Instant createdAt,
+            @JsonInclude(NON_NULL) AccountJson account) {
+        static SilenceJson of(Silence one) {
+            return new SilenceJson(
+                    one.id(),
+                    map(one.matchers(), MatcherJson::of),
+                    one.startsAt(),
+                    one.endsAt(),
+                    one.createdBy(),
+                    one.comment(),
+                    one.updatedAt(),
+                    one.createdAt().equals(one.updatedAt()) ? null : one.createdAt(),
+                    one.accountMatchers().isEmpty()
+                            ? null
+                            : new AccountJson(map(one.accountMatchers(), MatcherJson::of)));
+        }
+
+        Silence silence() {
+            return new Silence(
+                    id,
+                    map(matchers, MatcherJson::matcher),
+                    startsAt,
+                    endsAt,
+                    createdBy,
+                    comment,
+                    updatedAt,
+                    account == null ? List.of() : map(account.matchers(), MatcherJson::matcher),
+                    createdAt == null ? updatedAt : createdAt,
+                    null);
+        }
     }
 
-    private static JsonObject json(LabelMatcher matcher) {
-        return JsonObject.of(
-                "name",
-                matcher.name(),
-                "value",
-                matcher.value(),
-                "regex",
-                matcher.isRegex(),
-                "equal",
-                matcher.isEqual());
+    private record AccountJson(List<MatcherJson> matchers) {}
+
+    private record MatcherJson(
+            String name,
+            String value,
+            @Required boolean regex,
+            @Required boolean equal) {
+        static MatcherJson of(LabelMatcher one) {
+            return new MatcherJson(one.name(), one.value(), one.isRegex(), one.isEqual());
+        }
+
+        LabelMatcher matcher() {
+            return new LabelMatcher(name, value, regex, equal);
+        }
     }
 
-    private static List<LabelMatcher> matchers(JsonObject json) {
-        return objects(
-                json.getJsonArray("matchers"),
-                one -> new LabelMatcher(
-                        one.getString("name"),
-                        one.getString("value"),
-                        one.getBoolean("regex"),
-                        one.getBoolean("equal")));
+    private record WindowJson(
+            String name,
+            Set<DayOfWeek> days,
+            Set<LocalDate> holidays,
+            @Required LocalTime from,
+            @Required LocalTime to,
+            @Required ZoneId zone,
+            List<MatcherJson> matchers,
+            String comment) {
+        static WindowJson of(MaintenanceSettings one) {
+            return new WindowJson(
+                    one.name(),
+                    one.days(),
+                    one.holidays(),
+                    one.from(),
+                    one.to(),
+                    one.zone(),
+                    map(one.matchers(), MatcherJson::of),
+                    one.comment());
+        }
+
+        MaintenanceSettings window() {
+            return new MaintenanceSettings(
+                    name, days, from, to, zone, map(matchers, MatcherJson::matcher), comment, holidays);
+        }
     }
 
-    private static JsonObject json(MaintenanceSettings window) {
-        return new JsonObject()
-                .put("name", window.name())
-                .put("days", array(new TreeSet<>(window.days()), DayOfWeek::name))
-                .put("holidays", window.holidays() == null ? null : OnCallJson.write(window.holidays()))
-                .put("from", window.from().toString())
-                .put("to", window.to().toString())
-                .put("zone", window.zone().getId())
-                .put("matchers", array(window.matchers(), SettingsCodec::json))
-                .put("comment", window.comment());
+    private record RecipientsJson(
+            Set<String> receivers,
+            OnCallJson oncall,
+            List<Takeover> overrides,
+            @OrEmpty List<Absence> absences,
+            Map<String, FailingJson> failing) {
+        static RecipientsJson of(Recipients recipients) {
+            Map<String, FailingJson> failing = new LinkedHashMap<>();
+            recipients.failingContacts().forEach((person, reasons) -> failing.put(person, FailingJson.of(reasons)));
+            return new RecipientsJson(
+                    new TreeSet<>(recipients.receivers()),
+                    OnCallJson.of(recipients.settings()),
+                    recipients.takeovers(),
+                    recipients.timeOff().absences(),
+                    failing);
+        }
+
+        Recipients recipients() {
+            Map<String, Map<Contact, String>> reasons = new HashMap<>();
+            failing.forEach((person, contacts) -> reasons.put(person, contacts.reasons()));
+            return new Recipients(Set.copyOf(receivers), OnCallJson.settings(oncall), overrides, reasons, absences);
+        }
     }
 
-    private static MaintenanceSettings window(JsonObject json) {
-        return new MaintenanceSettings(
-                json.getString("name"),
-                names(json, "days").stream().map(DayOfWeek::valueOf).collect(Collectors.toSet()),
-                LocalTime.parse(json.getString("from")),
-                LocalTime.parse(json.getString("to")),
-                ZoneId.of(json.getString("zone")),
-                matchers(json),
-                json.getString("comment"),
-                json.getValue("holidays") == null ? null : OnCallJson.dates(json.getJsonArray("holidays")));
-    }
+    /** The failing contact methods of a person, and for each whether it only lacks a device. */
+    private record FailingJson(List<Contact> contacts, List<Boolean> noDevice) {
+        static FailingJson of(Map<Contact, String> reasons) {
+            return new FailingJson(List.copyOf(reasons.keySet()), map(reasons.values(), PersonWays.NO_DEVICE::equals));
+        }
 
-    private static JsonObject json(Recipients recipients) {
-        JsonObject failing = new JsonObject();
-        recipients.failingContacts().forEach((person, contacts) -> {
-            List<Contact> all = List.copyOf(contacts.keySet());
-            failing.put(
-                    person,
-                    JsonObject.of(
-                            "contacts", OnCallJson.write(all),
-                            "no_device", array(all, one -> PersonWays.NO_DEVICE.equals(contacts.get(one)))));
-        });
-        return JsonObject.of(
-                "receivers", array(new TreeSet<>(recipients.receivers()), name -> name),
-                "oncall", OnCallJson.write(recipients.settings()),
-                "overrides", array(recipients.takeovers(), SettingsCodec::json),
-                "absences", array(recipients.timeOff().absences(), OnCallJson::write),
-                "failing", failing);
-    }
-
-    private static Recipients recipients(JsonObject json) {
-        Map<String, Map<Contact, String>> failing = new HashMap<>();
-        json.getJsonObject("failing").forEach(person -> {
-            JsonObject written = (JsonObject) person.getValue();
+        Map<Contact, String> reasons() {
             Map<Contact, String> reasons = new LinkedHashMap<>();
-            List<Contact> contacts = OnCallJson.contacts(written.getJsonArray("contacts"));
             for (int i = 0; i < contacts.size(); i++) {
-                reasons.put(
-                        contacts.get(i),
-                        written.getJsonArray("no_device").getBoolean(i) ? PersonWays.NO_DEVICE : FAILS);
+                reasons.put(contacts.get(i), noDevice.get(i) ? PersonWays.NO_DEVICE : FAILS);
             }
-            failing.put(person.getKey(), reasons);
-        });
-        return new Recipients(
-                Set.copyOf(names(json, "receivers")),
-                OnCallJson.read(json.getJsonObject("oncall")),
-                objects(json.getJsonArray("overrides"), SettingsCodec::override),
-                failing,
-                OnCallJson.absences(json.getJsonArray("absences")));
+            return reasons;
+        }
     }
 
-    private static JsonObject json(Takeover override) {
-        return new JsonObject()
-                .put("id", override.id())
-                .put("rota", override.rota())
-                .put("person", override.person())
-                .put("starts_at", override.startsAt().toString())
-                .put("ends_at", override.endsAt().toString())
-                .put("created_by", override.createdBy())
-                .put("updated_at", override.updatedAt().toString());
-    }
-
-    private static Takeover override(JsonObject json) {
-        return new Takeover(
-                json.getString("id"),
-                json.getString("rota"),
-                json.getString("person"),
-                instant(json, "starts_at"),
-                instant(json, "ends_at"),
-                json.getString("created_by"),
-                instant(json, "updated_at"));
-    }
-
-    /** The fields of an object whose values are texts. */
-    static Map<String, String> texts(JsonObject json) {
-        Map<String, String> texts = new HashMap<>();
-        json.forEach(field -> texts.put(field.getKey(), (String) field.getValue()));
-        return texts;
-    }
-
-    private static Instant instant(JsonObject json, String field) {
-        return Instant.parse(json.getString(field));
-    }
-
-    private static List<String> names(JsonObject json, String field) {
-        return json.getJsonArray(field).stream().map(String.class::cast).toList();
-    }
-
-    private static <T> JsonArray array(Collection<T> items, Function<T, Object> json) {
-        return new JsonArray(items.stream().map(json).toList());
-    }
-
-    private static <T> List<T> objects(JsonArray array, Function<JsonObject, T> item) {
-        return array.stream().map(one -> item.apply((JsonObject) one)).toList();
+    /** Converts each item, in their order. */
+    static <T, R> List<R> map(Collection<T> items, Function<T, R> convert) {
+        return items.stream().map(convert).toList();
     }
 }

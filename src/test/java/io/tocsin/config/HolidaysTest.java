@@ -8,6 +8,7 @@ import io.tocsin.cli.run.check.RotaCheck;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Schedule;
 import io.tocsin.oncall.service.OnCallJson;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.silence.SilenceIndex;
 import java.nio.file.Files;
@@ -112,7 +113,8 @@ class HolidaysTest {
         OnCallSettings settings = load(HOLIDAY + rota("{people: [eve], restrict: 'sat,holiday 08:00-12:00'}"))
                 .settings()
                 .onCall();
-        OnCallSettings read = OnCallJson.read(OnCallJson.write(settings));
+        OnCallSettings read =
+                OnCallJson.settings(JsonBinder.decode(JsonBinder.encode(OnCallJson.of(settings)), OnCallJson.class));
         assertThat(List.of(read.holidays(), read.rotas())).isEqualTo(List.of(settings.holidays(), settings.rotas()));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.service.OnCallJson;
+import io.tocsin.platform.json.JsonBinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -60,7 +61,8 @@ class TimeZonesTest {
     @Test
     void recordingKeepsTheZonesAndTheNightOfAReceiver() throws Exception {
         OnCallSettings settings = load("time_zone: Asia/Tokyo").settings().onCall();
-        OnCallSettings recorded = OnCallJson.read(OnCallJson.write(settings));
+        OnCallSettings recorded =
+                OnCallJson.settings(JsonBinder.decode(JsonBinder.encode(OnCallJson.of(settings)), OnCallJson.class));
         assertThat(recorded.zones().rules()).isEqualTo(TOKYO);
         assertThat(recorded.defaultRoutes()).containsKey("phone").isEqualTo(settings.defaultRoutes());
     }

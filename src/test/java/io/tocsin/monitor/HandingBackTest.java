@@ -13,6 +13,7 @@ import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.service.OnCallJson;
+import io.tocsin.platform.json.JsonBinder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,8 @@ class HandingBackTest extends SchedulesFixture {
 
     @Test
     void configuredDurationIsForNewAcknowledgementsThatNameNone() {
-        OnCallSettings recorded = OnCallJson.read(OnCallJson.write(PEOPLE.withAckFor(Duration.ofHours(1))));
+        OnCallSettings recorded = OnCallJson.settings(JsonBinder.decode(
+                JsonBinder.encode(OnCallJson.of(PEOPLE.withAckFor(Duration.ofHours(1)))), OnCallJson.class));
         fixture.configure(new Recipients(Set.of("log", "db", "ann-phone"), recorded, List.of()), at(2));
         assertThat(ack(3, "disk", "bob", null, null).alert().ack().expiresAt()).isNull();
         run(4, new Command.Withdraw(id, "ann", null));

@@ -3,8 +3,8 @@ package io.tocsin.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.Change;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.store.ClusterSnapshot;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +18,11 @@ class ClusterSnapshotJsonTest {
     void recordingBeginsWithTheRecentChanges() {
         ClusterSnapshot snapshot = ClusterSnapshot.of(1, List.of())
                 .withChanges(List.of(new Change("a-1", "new_kernel", "db-1", AT, "new kernel 6.12.9")));
-        ClusterSnapshotJson json = new ClusterSnapshotJson();
 
-        String written =
-                json.write(new RecordingEntry.Opened(0, AT, "default", "hash", snapshot, true, Map.of(), null));
+        String written = JsonBinder.encode(ClusterSnapshotJson.of(
+                new RecordingEntry.Opened(0, AT, "default", "hash", snapshot, true, Map.of(), null)));
 
-        assertThat(json.readSnapshot("default", new JsonObject(written))).isEqualTo(snapshot);
+        assertThat(JsonBinder.decode(written, ClusterSnapshotJson.class).snapshot("default", Map.of()))
+                .isEqualTo(snapshot);
     }
 }

@@ -1,7 +1,9 @@
 package io.tocsin.collect.checkin;
 
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.platform.json.Required;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,15 +24,22 @@ import java.util.function.UnaryOperator;
  *     end of the alert at the former node was not delivered yet; else null
  */
 record CheckIn(
-        CheckInSettings plan,
-        Instant createdAt,
+        @Required CheckInSettings plan,
+        @Required Instant createdAt,
         Instant beganAt,
-        boolean running,
-        Results results,
+        @Required boolean running,
+        @JsonUnwrapped Results results,
         OpenRuns open,
-        String tokenHash,
-        Place alertPlace) {
+        @JsonProperty("token_sha256") String tokenHash,
+        @JsonProperty("configured") Place alertPlace) {
     private static final int MOST_RUNS = 20;
+
+    CheckIn {
+        // a document of an earlier version knows of its last run only
+        if (open == null) {
+            open = running ? OpenRuns.NONE.started(OpenRuns.NO_ID, beganAt, beganAt) : OpenRuns.NONE;
+        }
+    }
 
     /** What the alerts of a job are about. */
     record Place(String cluster, String node) {
@@ -48,7 +57,12 @@ record CheckIn(
      * @param output the end of the output of that run; null if it sent none
      * @param runs how long the last successful runs took, oldest first, of those that reported their beginning
      */
-    record Results(Instant endedAt, Instant succeededAt, Integer exitCode, String output, List<Duration> runs) {
+    record Results(
+            Instant endedAt,
+            Instant succeededAt,
+            Integer exitCode,
+            String output,
+            @JsonProperty("runs_ms") List<Duration> runs) {
         static final Results NONE = new Results(null, null, null, null, List.of());
 
         Results {
@@ -171,58 +185,11 @@ record CheckIn(
     }
 
     String encode() {
-        JsonArray millis = new JsonArray();
-        results.runs.forEach(run -> millis.add(run.toMillis()));
-        return new JsonObject()
-                .put("plan", plan.toJson())
-                .put("created_at", createdAt.toString())
-                .put("began_at", text(beganAt))
-                .put("running", running)
-                .put("ended_at", text(results.endedAt))
-                .put("succeeded_at", text(results.succeededAt))
-                .put("exit_code", results.exitCode)
-                .put("output", results.output)
-                .put("runs_ms", millis)
-                .put("open", open.toJson())
-                .put("token_sha256", tokenHash)
-                .put(
-                        "configured",
-                        alertPlace == null
-                                ? null
-                                : new JsonObject()
-                                        .put("cluster", alertPlace.cluster)
-                                        .put("node", alertPlace.node))
-                .encode();
+        return JsonBinder.encode(this);
     }
 
     static CheckIn decode(String document) {
-        JsonObject json = new JsonObject(document);
-        List<Duration> runs = new ArrayList<>();
-        JsonObject alertPlace = json.getJsonObject("configured");
-        json.getJsonArray("runs_ms").forEach(one -> runs.add(Duration.ofMillis(((Number) one).longValue())));
-        return new CheckIn(
-                CheckInSettings.of(json.getJsonObject("plan")),
-                json.getInstant("created_at"),
-                json.getInstant("began_at"),
-                json.getBoolean("running"),
-                new Results(
-                        json.getInstant("ended_at"),
-                        json.getInstant("succeeded_at"),
-                        json.getInteger("exit_code"),
-                        json.getString("output"),
-                        runs),
-                open(json),
-                json.getString("token_sha256"),
-                alertPlace == null ? null : new Place(alertPlace.getString("cluster"), alertPlace.getString("node")));
-    }
-
-    /** A document of an earlier version knows of its last run only. */
-    private static OpenRuns open(JsonObject json) {
-        if (json.containsKey("open")) {
-            return OpenRuns.of(json.getJsonObject("open"));
-        }
-        Instant began = json.getInstant("began_at");
-        return json.getBoolean("running") ? OpenRuns.NONE.started(OpenRuns.NO_ID, began, began) : OpenRuns.NONE;
+        return JsonBinder.decode(document, CheckIn.class);
     }
 
     /** The instant in UTC; null for null. */

@@ -1,5 +1,7 @@
 package io.tocsin.collect.checkin;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.tocsin.model.Head;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
@@ -212,6 +214,7 @@ public record CheckInSettings(
                 : cron == null ? "at no set time" : "at " + cron + " " + (zone == null ? "UTC" : zone);
     }
 
+    @JsonValue
     JsonObject toJson() {
         JsonObject json = new JsonObject();
         put(json, "every", every == null ? null : Text.duration(every));
@@ -230,6 +233,7 @@ public record CheckInSettings(
         }
     }
 
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     static CheckInSettings of(JsonObject json) {
         CheckInSettings plan = NONE;
         for (String name : json.fieldNames()) {

@@ -1,7 +1,6 @@
 package io.tocsin.collect.checkin;
 
 import io.tocsin.model.Text;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
@@ -62,21 +61,5 @@ record OpenRuns(Instant since, Map<String, Instant> starts, String log) {
         Map<String, Instant> changed = new HashMap<>(starts);
         changed.replaceAll((id, began) -> change.apply(began));
         return new OpenRuns(change.apply(since), changed, log);
-    }
-
-    JsonObject toJson() {
-        JsonObject began = new JsonObject();
-        starts.forEach((id, at) -> began.put(id, at.toString()));
-        return new JsonObject()
-                .put("since", CheckIn.text(since))
-                .put("starts", began)
-                .put("log", log);
-    }
-
-    static OpenRuns of(JsonObject json) {
-        JsonObject began = json.getJsonObject("starts");
-        Map<String, Instant> starts = new HashMap<>();
-        began.fieldNames().forEach(id -> starts.put(id, began.getInstant(id)));
-        return new OpenRuns(json.getInstant("since"), starts, json.getString("log"));
     }
 }

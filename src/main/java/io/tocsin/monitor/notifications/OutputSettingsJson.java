@@ -1,120 +1,78 @@
 package io.tocsin.monitor.notifications;
 
+import static com.fasterxml.jackson.annotation.JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tocsin.monitor.plan.RemovedReceiver;
 import io.tocsin.monitor.recovery.RecoveryAction;
+import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.platform.json.OrEmpty;
+import io.tocsin.platform.json.Required;
 import io.tocsin.store.outbox.ChangeFilter;
 import io.tocsin.store.outbox.DeliveryTraits;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** {@link OutputSettings} in a recording. The program or host that a recovery action calls is left out. */
 public final class OutputSettingsJson {
     private OutputSettingsJson() {}
 
+    private record Json(
+            Map<String, ActionJson> recovery,
+            Set<String> updating,
+            Set<String> incidents,
+            Map<String, RemovedReceiver> removed,
+            @OrEmpty Map<String, TraitsJson> traits) {}
+
+    private record ActionJson(
+            String text,
+            List<String> nodes,
+            @Required @JsonProperty("timeout_ms") Duration timeout,
+            @Required boolean dryRun) {}
+
+    /** @param filter null for one of a later release */
+    private record TraitsJson(
+            @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+            ChangeFilter filter,
+
+            boolean digests,
+            boolean sendResolved) {}
+
     /** The JSON of some settings. */
     public static String write(OutputSettings outputs) {
-        JsonObject recovery = new JsonObject();
+        Map<String, ActionJson> recovery = new LinkedHashMap<>();
         outputs.recovery()
-                .forEach((name, action) -> recovery.put(
-                        name,
-                        JsonObject.of(
-                                "text", action.text(),
-                                "nodes", new JsonArray(action.nodes()),
-                                "timeout_ms", action.timeout().toMillis(),
-                                "dry_run", action.dryRun())));
-        JsonObject removed = new JsonObject();
-        outputs.removed()
-                .forEach((name, receiver) -> removed.put(
-                        name,
-                        JsonObject.of(
-                                "keeps_incidents", receiver.keepsIncidents(),
-                                "personal", receiver.personal(),
-                                "same_incidents", array(receiver.sameIncidents()))));
-        JsonObject traits = new JsonObject();
+                .forEach((name, one) ->
+                        recovery.put(name, new ActionJson(one.text(), one.nodes(), one.timeout(), one.dryRun())));
+        Map<String, TraitsJson> traits = new LinkedHashMap<>();
         outputs.traits()
-                .forEach((name, one) -> traits.put(
-                        name,
-                        JsonObject.of(
-                                "filter",
-                                one.filter().wire(),
-                                "digests",
-                                one.digests(),
-                                "send_resolved",
-                                one.sendResolved())));
-        return JsonObject.of(
-                        "recovery",
-                        recovery,
-                        "updating",
-                        array(outputs.updatingReceivers()),
-                        "incidents",
-                        array(outputs.incidentReceivers()),
-                        "removed",
-                        removed,
-                        "traits",
-                        traits)
-                .encode();
+                .forEach((name, one) ->
+                        traits.put(name, new TraitsJson(one.filter(), one.digests(), one.sendResolved())));
+        return JsonBinder.encode(new Json(
+                recovery, outputs.updatingReceivers(), outputs.incidentReceivers(), outputs.removed(), traits));
     }
 
-    /** What {@link #write} has written; each action has its name for a target. */
+    /**
+     * What {@link #write} has written; each action has its name for a target. A receiver with a filter of a later release has the usual
+     * traits.
+     */
     public static OutputSettings read(String text) {
-        JsonObject json = new JsonObject(text);
+        Json json = JsonBinder.decode(text, Json.class);
         Map<String, RecoveryAction> recovery = new HashMap<>();
-        for (String name : json.getJsonObject("recovery").fieldNames()) {
-            JsonObject action = json.getJsonObject("recovery").getJsonObject(name);
-            recovery.put(
-                    name,
-                    new RecoveryAction(
-                            name,
-                            action.getString("text"),
-                            name,
-                            names(action, "nodes"),
-                            Duration.ofMillis(action.getLong("timeout_ms")),
-                            action.getBoolean("dry_run")));
-        }
-        Map<String, RemovedReceiver> removed = new HashMap<>();
-        for (String name : json.getJsonObject("removed").fieldNames()) {
-            JsonObject receiver = json.getJsonObject("removed").getJsonObject(name);
-            removed.put(
-                    name,
-                    new RemovedReceiver(
-                            receiver.getBoolean("keeps_incidents"),
-                            receiver.getBoolean("personal"),
-                            Set.copyOf(names(receiver, "same_incidents"))));
-        }
-        return new OutputSettings(
-                recovery,
-                Set.copyOf(names(json, "updating")),
-                Set.copyOf(names(json, "incidents")),
-                removed,
-                traits(json.getJsonObject("traits", new JsonObject())));
-    }
-
-    /** A receiver with a filter of a later release is left out, and so has the usual traits. */
-    private static Map<String, DeliveryTraits> traits(JsonObject json) {
+        json.recovery()
+                .forEach((name, one) -> recovery.put(
+                        name, new RecoveryAction(name, one.text(), name, one.nodes(), one.timeout(), one.dryRun())));
         Map<String, DeliveryTraits> traits = new HashMap<>();
-        for (String name : json.fieldNames()) {
-            JsonObject one = json.getJsonObject(name);
-            Stream.of(ChangeFilter.values())
-                    .filter(filter -> filter.wire().equals(one.getString("filter")))
-                    .findFirst()
-                    .ifPresent(filter -> traits.put(
-                            name,
-                            new DeliveryTraits(filter, one.getBoolean("digests"), one.getBoolean("send_resolved"))));
-        }
-        return traits;
-    }
-
-    private static JsonArray array(Set<String> names) {
-        return new JsonArray(names.stream().sorted().toList());
-    }
-
-    private static List<String> names(JsonObject json, String field) {
-        return json.getJsonArray(field).stream().map(String.class::cast).toList();
+        json.traits().forEach((name, one) -> {
+            if (one.filter() != null) {
+                traits.put(name, new DeliveryTraits(one.filter(), one.digests(), one.sendResolved()));
+            }
+        });
+        return new OutputSettings(recovery, json.updating(), json.incidents(), json.removed(), traits);
     }
 }

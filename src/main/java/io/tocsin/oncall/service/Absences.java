@@ -11,6 +11,7 @@ import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.Shift;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.RequestFields;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.store.SharedDocuments;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -66,7 +67,7 @@ final class Absences {
     }
 
     private static List<Absence> parse(String document) {
-        return OnCallJson.absences(document == null ? null : new JsonArray(document));
+        return JsonBinder.decodeList(document, Absence.class);
     }
 
     /**
@@ -113,7 +114,7 @@ final class Absences {
                         .filter(same)
                         .findFirst()
                         .map(stored -> preview(stored)
-                                .map(effects -> OnCallJson.write(stored).mergeIn(effects)))
+                                .map(effects -> JsonBinder.toJson(stored).mergeIn(effects)))
                         .orElseGet(() -> Refusals.failed(
                                 Failure.CONFLICT, "there are " + MAX_ABSENCES + " absences already; end some")));
     }
@@ -128,7 +129,7 @@ final class Absences {
         return IdPrefix.find(notEnded(onCall.get().timeOff().absences(), now), Absence::id, id, "absence")
                 .compose(found -> allowed.apply(found.person()).map(found))
                 .compose(found -> change(now, all -> all.replaceAll(one -> one.equals(found) ? one.endedAt(now) : one))
-                        .map(OnCallJson.write(found.endedAt(now))));
+                        .map(JsonBinder.toJson(found.endedAt(now))));
     }
 
     private Future<List<Absence>> change(Instant now, Consumer<List<Absence>> change) {
@@ -142,7 +143,7 @@ final class Absences {
                             .toList());
                     all.removeIf(one -> one.until().isBefore(now.minus(KEPT)));
                     change.accept(all);
-                    return new JsonArray(all.stream().map(OnCallJson::write).toList()).encode();
+                    return JsonBinder.encode(all);
                 })
                 .map(Absences::parse);
     }
@@ -156,9 +157,7 @@ final class Absences {
 
     /** The absences that have not ended, as the API lists them. */
     static JsonArray list(Recipients recipients, Instant now) {
-        return new JsonArray(notEnded(recipients.timeOff().absences(), now).stream()
-                .map(OnCallJson::write)
-                .toList());
+        return JsonBinder.toJsonArray(notEnded(recipients.timeOff().absences(), now));
     }
 
     /** The parts of a time in which somebody who is away is on call in a rota, as the API lists them. Do not call it on an event loop. */

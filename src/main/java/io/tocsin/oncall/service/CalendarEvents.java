@@ -1,9 +1,10 @@
 package io.tocsin.oncall.service;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.tocsin.oncall.ICalendar.Event;
 import io.tocsin.oncall.Shift;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.platform.json.Required;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -18,12 +19,13 @@ import java.util.TreeMap;
 final class CalendarEvents {
     private final NavigableMap<Instant, Event> events = new TreeMap<>();
 
+    private record EventJson(
+            @JsonUnwrapped Shift shift, @Required int sequence, Instant modified) {}
+
     /** @param document from {@link #document}; null before the first calendar */
     CalendarEvents(String document) {
-        for (Object item : document == null ? new JsonArray() : new JsonArray(document)) {
-            JsonObject one = (JsonObject) item;
-            Shift shift = new Shift(one.getString("person"), one.getInstant("from"), one.getInstant("to"));
-            events.put(shift.from(), new Event(shift, one.getInteger("sequence"), one.getInstant("modified")));
+        for (EventJson one : JsonBinder.decodeList(document, EventJson.class)) {
+            events.put(one.shift().from(), new Event(one.shift(), one.sequence(), one.modified()));
         }
     }
 
@@ -57,14 +59,8 @@ final class CalendarEvents {
 
     /** All events as the store keeps them. */
     String document() {
-        return new JsonArray(events.values().stream()
-                        .map(event -> new JsonObject()
-                                .put("person", event.shift().person())
-                                .put("from", event.shift().from())
-                                .put("to", event.shift().to())
-                                .put("sequence", event.sequence())
-                                .put("modified", event.modified()))
-                        .toList())
-                .encode();
+        return JsonBinder.encode(events.values().stream()
+                .map(event -> new EventJson(event.shift(), event.sequence(), event.modified()))
+                .toList());
     }
 }

@@ -18,6 +18,7 @@ import io.tocsin.oncall.Schedule;
 import io.tocsin.oncall.Shift;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.OlderMembers;
@@ -364,12 +365,16 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
         return new JsonObject()
                 .put("rotas", rotas)
                 .put("people", people)
-                .put("ack_for_ms", OnCallJson.ackForMs(onCall.settings()))
+                .put(
+                        "ack_for_ms",
+                        onCall.settings().ackFor() == null
+                                ? null
+                                : onCall.settings().ackFor().toMillis())
                 .put("feeds", calendars.list())
                 .put("absences", Absences.list(recipients, now))
                 .put("gaps", Absences.gaps(recipients, now, now.plus(HORIZON)))
                 .put("row_gaps", absences.rowGaps(recipients, now))
-                .put("holidays", OnCallJson.write(onCall.settings().holidays()))
+                .put("holidays", JsonBinder.toJsonArray(onCall.settings().holidays()))
                 .put(
                         "takeovers",
                         new JsonArray(takeovers.stream()

@@ -2,6 +2,7 @@ package io.tocsin.oncall.service;
 
 import io.tocsin.model.Limit;
 import io.tocsin.model.Sha256;
+import io.tocsin.platform.json.Required;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -11,7 +12,12 @@ import java.time.Instant;
  * @param codeHash see {@link #hash}
  * @param result what has become of the message with the code
  */
-record PendingNumber(String number, String codeHash, Instant sentAt, int wrongTries, SendResult result) {
+record PendingNumber(
+        String number,
+        String codeHash,
+        Instant sentAt,
+        @Required int wrongTries,
+        @Required SendResult result) {
     @Limit("tries to enter the code that confirms a phone number")
     static final int MAX_TRIES = 5;
 

@@ -1,10 +1,14 @@
 package io.tocsin.oncall.service;
 
 import io.tocsin.model.WayKind;
+import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.StoredWays;
 import io.tocsin.oncall.StoredWays.Choice;
 import io.tocsin.oncall.StoredWays.Report;
+import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.platform.json.OrEmpty;
+import io.tocsin.platform.json.Required;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -15,6 +19,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +33,30 @@ final class PersonDocument {
     static final String PREFIX = "person/";
 
     private final JsonObject json;
+
+    /** The keys that hold {@link StoredWays}. A report may be about a way that only a later version knows. */
+    private record WaysJson(
+            ChoiceJson choice,
+            String phone,
+            @OrEmpty Map<String, Report> reports,
+            @OrEmpty Map<String, String> failing) {}
+
+    private record ChoiceJson(
+            List<Contact> contacts,
+            String quietHours,
+            boolean neverQuiet,
+            @Required ZoneId zone) {
+        static ChoiceJson of(Choice choice) {
+            QuietHours quiet = choice.quietHours();
+            return new ChoiceJson(
+                    choice.contacts(), quiet == null ? null : quiet.text(), choice.neverQuiet(), choice.zone());
+        }
+
+        Choice choice() {
+            return new Choice(
+                    contacts, quietHours == null ? null : QuietHours.parse(quietHours, zone), zone, neverQuiet);
+        }
+    }
 
     /** @param text as stored; null if there is none */
     PersonDocument(String text) {
@@ -57,92 +86,39 @@ final class PersonDocument {
     }
 
     StoredWays ways() {
+        WaysJson ways = JsonBinder.fromJson(json, WaysJson.class);
         Map<WayKind, Report> reports = new EnumMap<>(WayKind.class);
         for (WayKind way : WayKind.values()) {
-            JsonObject report = json.getJsonObject("reports", new JsonObject()).getJsonObject(way.wire());
-            if (report != null) {
-                reports.put(way, new Report(report.getString("problem"), report.getString("number")));
-            }
+            reports.compute(way, (_, _) -> ways.reports().get(way.wire()));
         }
-        JsonObject choice = json.getJsonObject("choice");
-        Map<String, String> failing = new HashMap<>();
-        json.getJsonObject("failing", new JsonObject())
-                .forEach(one -> failing.put(one.getKey(), (String) one.getValue()));
-        return new StoredWays(choice == null ? null : choice(choice), json.getString("phone"), reports, failing);
-    }
-
-    private static Choice choice(JsonObject json) {
-        ZoneId zone = ZoneId.of(json.getString("zone"));
-        String quiet = json.getString("quiet_hours");
-        return new Choice(
-                OnCallJson.contacts(json.getJsonArray("contacts")),
-                quiet == null ? null : QuietHours.parse(quiet, zone),
-                zone,
-                json.getBoolean("never_quiet", false));
+        return new StoredWays(
+                ways.choice() == null ? null : ways.choice().choice(), ways.phone(), reports, ways.failing());
     }
 
     void set(StoredWays ways) {
-        JsonObject reports = new JsonObject();
-        ways.reports()
-                .forEach((way, report) ->
-                        reports.put(way.wire(), JsonObject.of("problem", report.problem(), "number", report.number())));
-        json.put("choice", ways.choice() == null ? null : json(ways.choice()))
-                .put("phone", ways.phone())
-                .put("reports", reports)
-                .put("failing", new JsonObject(new HashMap<>(ways.failing())));
+        Map<String, Report> reports = new LinkedHashMap<>();
+        ways.reports().forEach((way, report) -> reports.put(way.wire(), report));
+        ChoiceJson choice = ways.choice() == null ? null : ChoiceJson.of(ways.choice());
+        json.mergeIn(JsonBinder.toJson(new WaysJson(choice, ways.phone(), reports, new HashMap<>(ways.failing()))));
     }
 
     /** The number that waits for its code; null if none does. */
     PendingNumber pending() {
-        JsonObject pending = json.getJsonObject("pending");
-        return pending == null
-                ? null
-                : new PendingNumber(
-                        pending.getString("number"),
-                        pending.getString("code_hash"),
-                        pending.getInstant("sent_at"),
-                        pending.getInteger("wrong_tries"),
-                        result(pending.getJsonObject("result")));
+        return JsonBinder.fromJson(json.getValue("pending"), PendingNumber.class);
     }
 
     /** @param pending null for none */
     void set(PendingNumber pending) {
-        json.put(
-                "pending",
-                pending == null
-                        ? null
-                        : new JsonObject()
-                                .put("number", pending.number())
-                                .put("code_hash", pending.codeHash())
-                                .put("sent_at", pending.sentAt())
-                                .put("wrong_tries", pending.wrongTries())
-                                .put("result", json(pending.result())));
+        json.put("pending", JsonBinder.toJson(pending));
     }
 
     /** The last test of the person's ways; null if there was none. */
     WayTestResults test() {
-        JsonObject test = json.getJsonObject("test");
-        return test == null
-                ? null
-                : new WayTestResults(
-                        test.getInstant("at"),
-                        test.getJsonArray("results").stream()
-                                .map(one -> result((JsonObject) one))
-                                .toList(),
-                        test.getJsonArray("paged", new JsonArray()).stream()
-                                .map(String.class::cast)
-                                .toList());
+        return JsonBinder.fromJson(json.getValue("test"), WayTestResults.class);
     }
 
     void set(WayTestResults test) {
-        JsonArray results = new JsonArray();
-        test.results().forEach(one -> results.add(json(one)));
-        json.put(
-                "test",
-                new JsonObject()
-                        .put("at", test.at())
-                        .put("results", results)
-                        .put("paged", new JsonArray(test.paged())));
+        json.put("test", JsonBinder.toJson(test));
     }
 
     /** When the person last responded to a test page or an alert, by the contact method. */
@@ -233,27 +209,5 @@ final class PersonDocument {
         recent.forEach(at -> all.add(at.toString()));
         json.put(kind, all.add(now.toString()));
         return null;
-    }
-
-    private static SendResult result(JsonObject json) {
-        return new SendResult(
-                json.getString("receiver"),
-                SendResult.State.valueOf(json.getString("state")),
-                json.getString("answer"));
-    }
-
-    private static JsonObject json(SendResult result) {
-        return JsonObject.of(
-                "receiver", result.receiver(), "state", result.state().name(), "answer", result.answer());
-    }
-
-    private static JsonObject json(Choice choice) {
-        return new JsonObject()
-                .put("contacts", OnCallJson.write(choice.contacts()))
-                .put(
-                        "quiet_hours",
-                        choice.quietHours() == null ? null : choice.quietHours().text())
-                .put("never_quiet", choice.neverQuiet())
-                .put("zone", choice.zone().getId());
     }
 }

@@ -2,6 +2,8 @@ package io.tocsin.oncall.service;
 
 import io.tocsin.model.Text;
 import io.tocsin.model.Wire;
+import io.tocsin.platform.json.JavaName;
+import io.tocsin.platform.json.Required;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +13,7 @@ import java.time.Instant;
  *
  * @param answer that of the service, or why nothing was sent; null while it is being sent
  */
-record SendResult(String receiver, State state, String answer) {
+record SendResult(String receiver, @Required @JavaName State state, String answer) {
     /** No receiver takes longer for a message, not even for a call. */
     static final Duration LONGEST = Duration.ofMinutes(10);
 

@@ -1,8 +1,7 @@
 package io.tocsin.oncall.service;
 
-import io.tocsin.oncall.Duty;
 import io.tocsin.oncall.KnownDuties;
-import io.vertx.core.json.JsonArray;
+import io.tocsin.platform.json.JsonBinder;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
@@ -60,11 +59,7 @@ final class ShiftNoticeDocument {
         JsonObject entry = people.getJsonObject(person);
         return entry == null
                 ? new KnownDuties(List.of(), json.getInstant("until"), Instant.EPOCH, List.of())
-                : new KnownDuties(
-                        duties(entry.getJsonArray("duties")),
-                        entry.getInstant("until"),
-                        entry.getInstant("since"),
-                        duties(entry.getJsonArray("announced")));
+                : JsonBinder.fromJson(entry, KnownDuties.class);
     }
 
     /** Replaces all about a person; call {@link #lookedUntil} first. */
@@ -72,7 +67,7 @@ final class ShiftNoticeDocument {
         if (known.duties().isEmpty() && known.until().equals(json.getInstant("until"))) {
             people.remove(person);
         } else {
-            people.put(person, entry(known));
+            people.put(person, JsonBinder.toJson(known));
         }
     }
 
@@ -87,7 +82,7 @@ final class ShiftNoticeDocument {
      * @param failures how many attempts have failed in a row
      */
     void setUndelivered(String person, KnownDuties known, int failures, Instant retryAt) {
-        people.put(person, entry(known).put("failures", failures).put("retry_at", retryAt));
+        people.put(person, JsonBinder.toJson(known).put("failures", failures).put("retry_at", retryAt));
     }
 
     int failures(String person) {
@@ -98,26 +93,5 @@ final class ShiftNoticeDocument {
         return people.getJsonObject(person, new JsonObject())
                 .getInstant("retry_at", now)
                 .isAfter(now);
-    }
-
-    private static JsonObject entry(KnownDuties known) {
-        return new JsonObject()
-                .put("duties", json(known.duties()))
-                .put("until", known.until())
-                .put("since", known.since())
-                .put("announced", json(known.announced()));
-    }
-
-    private static JsonArray json(List<Duty> duties) {
-        return new JsonArray(duties.stream()
-                .map(one -> JsonArray.of(one.rota(), one.from(), one.to()))
-                .toList());
-    }
-
-    private static List<Duty> duties(JsonArray json) {
-        return json.stream()
-                .map(JsonArray.class::cast)
-                .map(one -> new Duty(one.getString(0), one.getInstant(1), one.getInstant(2)))
-                .toList();
     }
 }

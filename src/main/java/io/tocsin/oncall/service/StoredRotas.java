@@ -5,9 +5,9 @@ import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.RotaChange;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.RotaLookup;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -27,13 +27,13 @@ public final class StoredRotas {
     private final Map<String, Rota> rotas = new LinkedHashMap<>();
     private final boolean ofEarlierVersion;
 
+    private record Document(Map<String, RotaJson> rotas) {}
+
     /** @param document {@link RotaLookup#ROTAS}; null if there is none */
     public StoredRotas(String document) {
         ofEarlierVersion = RotaLookup.OF_EARLIER_VERSION.equals(document);
         if (document != null && !ofEarlierVersion) {
-            new JsonObject(document)
-                    .getJsonObject("rotas")
-                    .forEach(one -> rotas.put(one.getKey(), OnCallJson.rota((JsonObject) one.getValue())));
+            JsonBinder.decode(document, Document.class).rotas().forEach((name, one) -> rotas.put(name, one.rota()));
         }
     }
 
@@ -93,10 +93,10 @@ public final class StoredRotas {
     }
 
     private String documentWith(Collection<Rota> configured, Instant now) {
-        JsonObject all = new JsonObject();
-        rotas.forEach((name, rota) -> all.put(name, OnCallJson.write(rota)));
+        Map<String, RotaJson> all = new LinkedHashMap<>();
+        rotas.forEach((name, rota) -> all.put(name, RotaJson.of(rota)));
         configured.forEach(
-                rota -> all.put(rota.name(), OnCallJson.write(change(rota, now).after())));
-        return new JsonObject().put("rotas", all).encode();
+                rota -> all.put(rota.name(), RotaJson.of(change(rota, now).after())));
+        return JsonBinder.encode(new Document(all));
     }
 }

@@ -1,5 +1,7 @@
 package io.tocsin.oncall.service;
 
+import io.tocsin.platform.json.OrEmpty;
+import io.tocsin.platform.json.Required;
 import java.time.Instant;
 import java.util.List;
 
@@ -10,7 +12,10 @@ import java.util.List;
  * @param results in the order of the ways
  * @param paged the ways that get a test page, and so ask for a response
  */
-record WayTestResults(Instant at, List<SendResult> results, List<String> paged) {
+record WayTestResults(
+        Instant at,
+        @Required List<SendResult> results,
+        @OrEmpty List<String> paged) {
     /** The same with the result of one way. */
     WayTestResults with(SendResult result) {
         return new WayTestResults(

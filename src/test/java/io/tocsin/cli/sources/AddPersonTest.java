@@ -13,7 +13,8 @@ import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.Order;
-import io.tocsin.oncall.service.OnCallJson;
+import io.tocsin.oncall.service.RotaJson;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.RotaLookup;
 import io.tocsin.store.Store;
@@ -164,7 +165,7 @@ class AddPersonTest {
                 .layers()
                 .get(0)
                 .with(new Order.Continued(Instant.parse("2026-01-01T00:00:00Z"), List.of("bob", "ann"), 0));
-        JsonObject rota = OnCallJson.write(new Rota("oncall", configured.zone(), List.of(bobsWeek)));
+        JsonObject rota = JsonBinder.toJson(RotaJson.of(new Rota("oncall", configured.zone(), List.of(bobsWeek))));
         try (Store store = TestStores.sqlite(site.home.resolve("data"))) {
             store.documents(DocumentKind.ON_CALL)
                     .update(
@@ -183,7 +184,7 @@ class AddPersonTest {
     /** Stores what a save under How to reach me does. */
     private void choose(String person, String way, String number) throws Exception {
         JsonObject choice =
-                JsonObject.of("zone", "UTC", "contacts", OnCallJson.write(List.of(Contact.parse(way, "way"))));
+                JsonObject.of("zone", "UTC", "contacts", JsonBinder.toJsonArray(List.of(Contact.parse(way, "way"))));
         try (Store store = TestStores.sqlite(site.home.resolve("data"))) {
             store.documents(DocumentKind.ON_CALL)
                     .update(

@@ -9,12 +9,13 @@ import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
 import io.tocsin.membership.Ownership;
 import io.tocsin.oncall.OnCall;
-import io.tocsin.oncall.service.OnCallJson;
 import io.tocsin.oncall.service.OnCallPart;
 import io.tocsin.oncall.service.OnCallPorts;
+import io.tocsin.oncall.service.RotaJson;
 import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.call.StartFailure;
 import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.RotaLookup;
 import io.tocsin.store.Store;
@@ -133,8 +134,10 @@ class ReconfigurationTest {
     private List<String> shifts() {
         JsonObject document =
                 new JsonObject(store.documents(DocumentKind.ON_CALL).read(RotaLookup.ROTAS));
-        onCall.replace(
-                Map.of("oncall", OnCallJson.rota(document.getJsonObject("rotas").getJsonObject("oncall"))));
+        onCall.replace(Map.of(
+                "oncall",
+                JsonBinder.fromJson(document.getJsonObject("rotas").getJsonObject("oncall"), RotaJson.class)
+                        .rota()));
         return List.of(0, 7, 14, 21, 28).stream()
                 .map(days -> onCall.get()
                         .schedules()
