@@ -200,7 +200,7 @@ class ArchitectureTest {
             replay     | io.vertx.core.. io.micrometer..
             monitor    | io.vertx.core.. io.micrometer.. org.HdrHistogram..
             record     | io.vertx.core.. io.micrometer..
-            evaluate   | org.kie.. org.drools.. org.objectweb.asm..
+            evaluate   | org.kie.. org.drools.. org.objectweb.asm.. com.github.javaparser..
             oncall     | io.vertx.core..
             store      | javax.sql org.jdbi.. org.flywaydb.. com.zaxxer.. org.sqlite.. org.postgresql.. io.micrometer.. io.vertx.core..
             silence    |
@@ -227,7 +227,7 @@ class ArchitectureTest {
             plugin           | model bus platform..                   | io.vertx.core.. io.micrometer.. io.netty.. | a user's verticle reaches Tocsin by the event bus alone
             store.outbox     | model                                  |                                         | what a receiver is told is decided without SQL, threads and clock
             oncall           | model silence platform.json platform.settings |                                         | who is notified at a time is a pure function
-            evaluate..       | model oncall silence platform.binary   | org.kie.. org.drools.. org.objectweb.asm.. | rules decide by facts alone: no bus, no store, no clock
+            evaluate..       | model oncall silence platform.binary   | org.kie.. org.drools.. org.objectweb.asm.. com.github.javaparser.. | rules decide by facts alone: no bus, no store, no clock
             evaluate.exceptions | model                               |                                         | which exceptions apply depends on names and labels alone
             evaluate.routes  | model oncall silence                   |                                         | which rows fit an alert at a time is a pure function
             monitor.alert    | model                                  |                                         | the lifecycle is a pure function
@@ -272,7 +272,7 @@ class ArchitectureTest {
             evaluate.checks | evaluate.parse evaluate.tables               | org.kie.api.. org.drools.drl..       | judges rules by their text
             evaluate.rules  | evaluate.parse evaluate.tables evaluate.checks evaluate.routes evaluate.exceptions | org.kie.api.. org.drools.drl.. | loads a folder without compiling it
             evaluate.engine | evaluate.declared evaluate.parse evaluate.rules evaluate.exceptions         | org.kie.. org.drools.. org.objectweb.asm.. | everything beyond the public API of Drools is here, so that an upgrade concerns one folder
-            evaluate.why    | evaluate.parse evaluate.rules evaluate.engine evaluate.exceptions | org.kie.api.. org.drools.model..     | explains a rule by its model
+            evaluate.why    | evaluate.parse evaluate.rules evaluate.engine evaluate.exceptions | org.kie.api.. org.drools.model.. com.github.javaparser.. | explains a rule by its model
             evaluate        | evaluate.declared evaluate.routes evaluate.exceptions evaluate.parse evaluate.tables evaluate.rules evaluate.engine evaluate.why platform.binary | org.kie.api.. org.drools.model..    | runs sessions by the public API
             """)
     void evaluateIsLayered(String area, String ours, String drools, String reason) {

@@ -22,7 +22,7 @@ import org.kie.internal.builder.conf.LanguageLevelOption;
  * Parses a constraint with the expression parser of Drools. Its operands come in the order written but without places, so this
  * class follows them through the code. Comments and the insides of strings are blank there, and cannot be taken for an operand.
  */
-final class ConstraintReader {
+public final class ConstraintReader {
     private static final Pattern IN = Pattern.compile("\\s*+(not\\s++)?in\\s*+\\(\\s*+");
 
     /** The operator of the further values of an {@code in}, which Drools expands to one comparison for each. */
@@ -39,7 +39,7 @@ final class ConstraintReader {
     }
 
     /** The tree of a constraint. One that cannot be divided is a single operand, and is left to the compiler. */
-    static ConstraintTree read(DrlText text, Section constraint) {
+    public static ConstraintTree read(DrlText text, Section constraint) {
         Test whole = new Test(constraint, "", List.of(), false);
         String code = parserInput(text, constraint);
         try {

@@ -2,6 +2,7 @@ package io.tocsin.evaluate.why;
 
 import io.tocsin.evaluate.engine.LabelNumbers;
 import io.tocsin.evaluate.parse.EndedPatterns;
+import io.tocsin.evaluate.why.OperandEvaluator.Sides;
 import io.tocsin.evaluate.why.RuleModel.Term;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Text;
@@ -59,17 +60,21 @@ public record ConstraintCheck(
             String note = "unknown: " + reason(term.constraint(), bindings);
             return new ConstraintCheck(term.text(), term.line(), result, null, null, null, null, Map.of(), note);
         }
-        ConstraintParser parsed = new ConstraintParser(term.tokens(), fact, written);
-        boolean comparison = parsed.operator != null && agrees(parsed, result);
+        OperandEvaluator operands = new OperandEvaluator(fact, written);
+        Sides sides = term.compiled()
+                .comparison()
+                .flatMap(operands::sides)
+                .filter(found -> agrees(found, result))
+                .orElse(new Sides(null, null, null));
         return new ConstraintCheck(
                 term.text(),
                 term.line(),
                 result,
-                comparison ? parsed.left : null,
-                comparison ? parsed.operator : null,
-                comparison ? parsed.right : null,
-                comparison ? difference(parsed.left, parsed.right) : null,
-                parsed.values(),
+                sides.left(),
+                sides.operator(),
+                sides.right(),
+                difference(sides.left(), sides.right()),
+                operands.values(term.compiled().names()),
                 null);
     }
 
@@ -91,14 +96,14 @@ public record ConstraintCheck(
         return null;
     }
 
-    /** Whether the parsed values lead to the result of the engine's own predicate; if not, they would mislead. */
-    private static boolean agrees(ConstraintParser parsed, ConstraintResult result) {
+    /** Whether the values of the sides lead to the result of the engine's own predicate; if not, they would mislead. */
+    private static boolean agrees(Sides sides, ConstraintResult result) {
         boolean holds = result == ConstraintResult.HOLDS;
-        if (parsed.left instanceof Number a && parsed.right instanceof Number b) {
+        if (sides.left() instanceof Number a && sides.right() instanceof Number b) {
             double x = a.doubleValue();
             double y = b.doubleValue();
             return holds
-                    == switch (parsed.operator) {
+                    == switch (sides.operator()) {
                         case "==" -> x == y;
                         case "!=" -> x != y;
                         case "<" -> x < y;
@@ -108,9 +113,9 @@ public record ConstraintCheck(
                         default -> !holds;
                     };
         }
-        return switch (parsed.operator) {
-            case "==" -> Objects.equals(parsed.left, parsed.right) == holds;
-            case "!=" -> Objects.equals(parsed.left, parsed.right) != holds;
+        return switch (sides.operator()) {
+            case "==" -> Objects.equals(sides.left(), sides.right()) == holds;
+            case "!=" -> Objects.equals(sides.left(), sides.right()) != holds;
             default -> true;
         };
     }
@@ -133,7 +138,7 @@ public record ConstraintCheck(
             return "has no value";
         }
         String is = is(left);
-        if (ConstraintParser.isOrder(operator) && left instanceof Number != right instanceof Number) {
+        if (OperandEvaluator.isOrder(operator) && left instanceof Number != right instanceof Number) {
             Object other = left instanceof Number ? right : left;
             if (other == null || other instanceof String && Double.isNaN(LabelNumbers.labelAsOperand(other))) {
                 String what = other == null || other.equals("")

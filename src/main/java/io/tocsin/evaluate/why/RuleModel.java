@@ -77,8 +77,7 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
             }
             VariableBindings bound = ConditionEvaluator.bind(pattern(), fact, VariableBindings.NONE);
             return terms.get(pattern()).stream()
-                    .filter(term -> term.selector()
-                            || term.tokens().stream().anyMatch(token -> IDENTITY.contains(token.text())))
+                    .filter(term -> term.selector() || term.identifies())
                     .noneMatch(term -> ConditionEvaluator.test(term.constraint(), bound) == ConstraintResult.FAILS);
         }
 
@@ -102,30 +101,34 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
      *
      * @param constraint as compiled
      * @param text as written, on one line
-     * @param tokens of the text as compiled, where a marked limit is the call that finds its value, and a quotient is exact
+     * @param compiled the text as compiled, where a marked limit is the call that finds its value, and a quotient is exact
      * @param line its line in the file
      * @param order sorts the constraints of an element as they are written
      * @param selector whether it only {@linkplain SeriesSelector selects series}
+     * @param identifies whether it mentions what chooses among series of one kind, such as their node
      */
     record Term(
             Constraint constraint,
             String text,
-            List<ConstraintParser.Token> tokens,
+            ConstraintText compiled,
             int line,
             int order,
-            boolean selector) {
+            boolean selector,
+            boolean identifies) {
         private static Term of(Constraint constraint, RuleElement element) {
             String compiled = LabelComparisons.withOperators(TwoSidedJoins.asWritten(written(constraint)));
             String text = LimitMarks.asWritten(DrlRewriter.asWritten(LabelComparisons.asWritten(compiled)));
             int offset = element.offset(text);
             int order = offset < 0 ? Integer.MAX_VALUE : offset;
+            ConstraintText parsed = new ConstraintText(compiled);
             return new Term(
                     constraint,
                     text,
-                    ConstraintParser.tokens(compiled),
+                    parsed,
                     element.line(offset),
                     order,
-                    SeriesSelector.is(text));
+                    SeriesSelector.is(text),
+                    IDENTITY.stream().anyMatch(parsed::mentions));
         }
     }
 

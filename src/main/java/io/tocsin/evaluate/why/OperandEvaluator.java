@@ -1,5 +1,20 @@
 package io.tocsin.evaluate.why;
 
+import com.github.javaparser.ast.expr.ArrayAccessExpr;
+import com.github.javaparser.ast.expr.BinaryExpr;
+import com.github.javaparser.ast.expr.BooleanLiteralExpr;
+import com.github.javaparser.ast.expr.DoubleLiteralExpr;
+import com.github.javaparser.ast.expr.EnclosedExpr;
+import com.github.javaparser.ast.expr.Expression;
+import com.github.javaparser.ast.expr.FieldAccessExpr;
+import com.github.javaparser.ast.expr.IntegerLiteralExpr;
+import com.github.javaparser.ast.expr.LongLiteralExpr;
+import com.github.javaparser.ast.expr.MethodCallExpr;
+import com.github.javaparser.ast.expr.NameExpr;
+import com.github.javaparser.ast.expr.NullLiteralExpr;
+import com.github.javaparser.ast.expr.StringLiteralExpr;
+import com.github.javaparser.ast.expr.ThisExpr;
+import com.github.javaparser.ast.expr.UnaryExpr;
 import io.tocsin.evaluate.engine.LabelNumbers;
 import io.tocsin.evaluate.exceptions.MarkedLimits;
 import io.tocsin.evaluate.parse.LabelComparisons;
@@ -7,24 +22,17 @@ import io.tocsin.model.Rules;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Parses a constraint and computes both sides of its comparison. A constraint that it does not understand has no values. */
-final class ConstraintParser {
-    private static final Pattern TOKEN = Pattern.compile("\\s*(?:(?<number>\\d+(?:\\.\\d+)?(?:[eE]-?\\d+)?)[lLdDfF]?"
-            + "|\"(?<text>(?:[^\"\\\\]|\\\\.)*+)\"|(?<name>[A-Za-z_$][\\w$]*)|(?<sign>==|!=|<=|>=|&&|\\|\\||\\S))");
-    private static final Pattern INTEGER = Pattern.compile("\\d{1,18}");
-    private static final List<String> COMPARISONS =
-            List.of("==", "!=", "<", "<=", ">", ">=", "contains", "memberOf", "matches", "in");
+/** Computes the operands of a constraint for one fact. One that it does not understand has no value. */
+final class OperandEvaluator {
     private static final int MAX_VALUES = 8;
 
     /** The public methods of the types that constraints use, by name: reflection searches and copies them for each call. */
@@ -38,61 +46,15 @@ final class ConstraintParser {
     /** The types of the model that constraints name, such as enumerations. */
     private static final Map<String, Class<?>> MODEL_TYPES = new ConcurrentHashMap<>();
 
-    enum TokenType {
-        NUMBER,
-        TEXT,
-        NAME,
-        SIGN
-    }
-
-    /** A number, a string without its quotes, a name or an operator. */
-    record Token(TokenType type, String text) {
-        boolean isSign(String sign) {
-            return type == TokenType.SIGN && text.equals(sign);
-        }
-    }
+    /** The values of both sides of a comparison; either may be null. */
+    record Sides(Object left, String operator, Object right) {}
 
     private final Object fact;
     private final Map<String, Object> bindings;
-    private final List<Token> tokens;
-    private int next;
 
-    Object left;
-    Object right;
-
-    /** Null if the constraint is no comparison, or is not understood. */
-    String operator;
-
-    ConstraintParser(List<Token> constraint, Object fact, Map<String, Object> bindings) {
-        this.tokens = constraint;
+    OperandEvaluator(Object fact, Map<String, Object> bindings) {
         this.fact = fact;
         this.bindings = bindings;
-        try {
-            parse();
-        } catch (NotUnderstoodException | ArithmeticException other) {
-            operator = null;
-        }
-    }
-
-    /** Splits the text of a constraint. */
-    static List<Token> tokens(String constraint) {
-        List<Token> tokens = new ArrayList<>();
-        Matcher matcher = TOKEN.matcher(constraint);
-        while (matcher.lookingAt()) {
-            tokens.add(token(matcher));
-            matcher.region(matcher.end(), constraint.length());
-        }
-        return List.copyOf(tokens);
-    }
-
-    private static Token token(Matcher matcher) {
-        for (TokenType type : TokenType.values()) {
-            String text = matcher.group(type.name().toLowerCase(java.util.Locale.ROOT));
-            if (text != null) {
-                return new Token(type, text);
-            }
-        }
-        throw new IllegalStateException("a token has one of the types");
     }
 
     /** Something in an expression that is not understood. */
@@ -104,23 +66,17 @@ final class ConstraintParser {
         }
     }
 
-    private void parse() {
-        left = sum();
-        if (next == tokens.size()) {
-            return;
-        }
-        String comparison = take().text();
-        if (!COMPARISONS.contains(comparison)) {
-            throw new NotUnderstoodException(comparison);
-        }
-        right = sum();
-        if (next < tokens.size()) {
-            throw new NotUnderstoodException(tokens.get(next).text());
-        }
-        operator = comparison;
-        if (isOrder(comparison) && (left instanceof Number || right instanceof Number)) {
-            left = asNumber(left);
-            right = asNumber(right);
+    /** Empty if a side is not understood. */
+    Optional<Sides> sides(ConstraintText.Comparison comparison) {
+        try {
+            Object left = value(comparison.left());
+            Object right = value(comparison.right());
+            return Optional.of(
+                    isOrder(comparison.operator()) && (left instanceof Number || right instanceof Number)
+                            ? new Sides(asNumber(left), comparison.operator(), asNumber(right))
+                            : new Sides(left, comparison.operator(), right));
+        } catch (NotUnderstoodException | ArithmeticException | NumberFormatException _) {
+            return Optional.empty();
         }
     }
 
@@ -135,124 +91,60 @@ final class ConstraintParser {
         return value instanceof String && Double.isFinite(number) ? number : value;
     }
 
-    private Token take() {
-        if (next == tokens.size()) {
-            throw new NotUnderstoodException("the end");
-        }
-        return tokens.get(next++);
-    }
-
-    private boolean isNext(String sign) {
-        return next < tokens.size() && tokens.get(next).isSign(sign);
-    }
-
-    private boolean take(String sign) {
-        boolean found = isNext(sign);
-        next += found ? 1 : 0;
-        return found;
-    }
-
-    private void expect(String sign) {
-        if (!take(sign)) {
-            throw new NotUnderstoodException(sign);
-        }
-    }
-
-    private Object sum() {
-        Object value = product();
-        while (isNext("+") || isNext("-")) {
-            char sign = take().text().charAt(0);
-            value = arithmetic(sign, value, product());
-        }
-        return value;
-    }
-
-    private Object product() {
-        Object value = unary();
-        while (isNext("*") || isNext("/") || isNext("%")) {
-            char sign = take().text().charAt(0);
-            value = arithmetic(sign, value, unary());
-        }
-        return value;
-    }
-
-    private Object unary() {
-        if (take("-")) {
-            return arithmetic('-', 0L, unary());
-        }
-        if (take("!")) {
-            if (unary() instanceof Boolean value) {
-                return !value;
-            }
-            throw new NotUnderstoodException("!");
-        }
-        return members(primary());
-    }
-
-    private Object members(Object owner) {
-        Object value = owner;
-        while (isNext(".") || isNext("[")) {
-            if (take(".")) {
-                String name = take().text();
-                value = isNext("(") ? call(value, name, arguments()) : field(value, name);
-            } else {
-                expect("[");
-                Object key = sum();
-                expect("]");
-                value = value instanceof Map<?, ?> map ? map.get(key) : null;
-            }
-        }
-        return value;
-    }
-
-    private Object primary() {
-        if (take("(")) {
-            Object value = sum();
-            expect(")");
-            return value;
-        }
-        Token token = take();
-        return switch (token.type()) {
-            case NUMBER -> number(token.text());
-            case TEXT -> token.text().replace("\\\"", "\"").replace("\\\\", "\\");
-            case NAME -> named(token.text());
-            case SIGN -> throw new NotUnderstoodException(token.text());
+    private Object value(Expression expression) {
+        return switch (expression) {
+            // a constraint may have a long number without its L
+            case IntegerLiteralExpr number -> new LongLiteralExpr(number.getValue()).asNumber();
+            case LongLiteralExpr number -> number.asNumber();
+            case DoubleLiteralExpr number -> number.asDouble();
+            case StringLiteralExpr text -> text.asString();
+            case BooleanLiteralExpr flag -> flag.getValue();
+            case NullLiteralExpr _ -> null;
+            case ThisExpr _ -> fact;
+            case NameExpr name -> named(name.getNameAsString());
+            case EnclosedExpr brackets -> value(brackets.getInner());
+            case FieldAccessExpr member -> field(value(member.getScope()), member.getNameAsString());
+            case MethodCallExpr call -> result(call);
+            case ArrayAccessExpr entry -> entry(value(entry.getName()), value(entry.getIndex()));
+            case UnaryExpr unary -> unary(unary.getOperator(), value(unary.getExpression()));
+            case BinaryExpr binary ->
+                arithmetic(binary.getOperator(), value(binary.getLeft()), value(binary.getRight()));
+            default -> throw new NotUnderstoodException(expression.getClass().getSimpleName());
         };
     }
 
-    private static Object number(String text) {
-        if (INTEGER.matcher(text).matches()) {
-            return Long.valueOf(text);
+    private Object result(MethodCallExpr call) {
+        String name = call.getNameAsString();
+        Object[] arguments = call.getArguments().stream().map(this::value).toArray();
+        if (call.hasScope()) {
+            return call(value(call.getScope().orElseThrow()), name, arguments);
         }
-        return Double.valueOf(text);
+        return invoke(
+                name.equals(LabelComparisons.AS_NUMBER) ? LabelNumbers.class : Rules.class, null, name, arguments);
+    }
+
+    private static Object entry(Object owner, Object key) {
+        return owner instanceof Map<?, ?> map ? map.get(key) : null;
+    }
+
+    private static Object unary(UnaryExpr.Operator operator, Object operand) {
+        if (operator == UnaryExpr.Operator.MINUS) {
+            return arithmetic(BinaryExpr.Operator.MINUS, 0L, operand);
+        }
+        if (operator == UnaryExpr.Operator.LOGICAL_COMPLEMENT && operand instanceof Boolean value) {
+            return !value;
+        }
+        throw new NotUnderstoodException(operator.asString());
     }
 
     private Object named(String name) {
-        switch (name) {
-            case "true":
-            case "false":
-                return Boolean.valueOf(name);
-            case "null":
-                return null;
-            case "this":
-                return fact;
-            default:
-                break;
-        }
-        if (isNext("(")) {
-            return invoke(
-                    name.equals(LabelComparisons.AS_NUMBER) ? LabelNumbers.class : Rules.class,
-                    null,
-                    name,
-                    arguments());
-        }
         if (bindings.containsKey(name)) {
             return bindings.get(name);
         }
         if (isField(name)) {
             return field(fact, name);
         }
-        return MODEL_TYPES.computeIfAbsent(name, ConstraintParser::modelType);
+        return MODEL_TYPES.computeIfAbsent(name, OperandEvaluator::modelType);
     }
 
     private static Class<?> modelType(String name) {
@@ -266,28 +158,11 @@ final class ConstraintParser {
         }
     }
 
-    private Object[] arguments() {
-        List<Object> arguments = new ArrayList<>();
-        expect("(");
-        while (!take(")")) {
-            arguments.add(sum());
-            if (!isNext(")")) {
-                expect(",");
-            }
-        }
-        return arguments.toArray();
-    }
-
-    /** The fields and variables that the constraint names, with their values; no fields of fields. */
-    Map<String, Object> values() {
+    /** Those of some names that are fields or variables, with their values. */
+    Map<String, Object> values(List<String> names) {
         Map<String, Object> values = new LinkedHashMap<>();
-        for (int i = 0; i < tokens.size() && values.size() < MAX_VALUES; i++) {
-            String name = tokens.get(i).text();
-            boolean member = i > 0 && tokens.get(i - 1).isSign(".");
-            boolean call = i + 1 < tokens.size() && tokens.get(i + 1).isSign("(");
-            if (tokens.get(i).type() != TokenType.NAME || member || call) {
-                continue;
-            }
+        for (int i = 0; i < names.size() && values.size() < MAX_VALUES; i++) {
+            String name = names.get(i);
             if (bindings.containsKey(name)) {
                 values.put(name, bindings.get(name));
             } else if (isField(name)) {
@@ -317,8 +192,8 @@ final class ConstraintParser {
         return METHODS.get(type).getOrDefault(name, List.of());
     }
 
-    private static Object arithmetic(char operator, Object left, Object right) {
-        if (operator == '+' && (left instanceof String || right instanceof String)) {
+    private static Object arithmetic(BinaryExpr.Operator operator, Object left, Object right) {
+        if (operator == BinaryExpr.Operator.PLUS && (left instanceof String || right instanceof String)) {
             return String.valueOf(left) + right;
         }
         if (!(left instanceof Number a) || !(right instanceof Number b)) {
@@ -328,21 +203,23 @@ final class ConstraintParser {
             long x = a.longValue();
             long y = b.longValue();
             return switch (operator) {
-                case '+' -> x + y;
-                case '-' -> x - y;
-                case '*' -> x * y;
-                case '/' -> x / y;
-                default -> x % y;
+                case PLUS -> x + y;
+                case MINUS -> x - y;
+                case MULTIPLY -> x * y;
+                case DIVIDE -> x / y;
+                case REMAINDER -> x % y;
+                default -> throw new NotUnderstoodException(operator.asString());
             };
         }
         double x = a.doubleValue();
         double y = b.doubleValue();
         return switch (operator) {
-            case '+' -> x + y;
-            case '-' -> x - y;
-            case '*' -> x * y;
-            case '/' -> x / y;
-            default -> x % y;
+            case PLUS -> x + y;
+            case MINUS -> x - y;
+            case MULTIPLY -> x * y;
+            case DIVIDE -> x / y;
+            case REMAINDER -> x % y;
+            default -> throw new NotUnderstoodException(operator.asString());
         };
     }
 
