@@ -192,7 +192,7 @@ class ArchitectureTest {
             config     | io.vertx.core.. io.micrometer.. com.fasterxml.jackson.. javax.crypto..
             api        | io.vertx.. io.micrometer.. com.fasterxml.jackson.. io.netty.handler.codec.. io.netty.handler.ipfilter io.netty.handler.ssl io.netty.util io.netty.util.concurrent at.favre.lib.. org.commonmark..
             notify     | io.vertx.. io.micrometer.. com.fasterxml.jackson.. ch.qos.logback.. com.samskivert.mustache javax.crypto..
-            collect    | io.vertx.. io.micrometer.. com.fasterxml.jackson.. oshi.. javax.naming.. com.google.protobuf.. io.netty.buffer io.netty.handler.codec io.netty.handler.codec.compression
+            collect    | io.vertx.. io.micrometer.. com.fasterxml.jackson.. oshi.. javax.naming.. com.google.protobuf.. io.netty.buffer io.netty.handler.codec io.netty.handler.codec.compression org.htmlunit.cyberneko.. org.xml.sax..
             report     | io.vertx.core..
             recover    | io.vertx.. io.micrometer..
             plugin     | io.vertx.core.. io.micrometer.. io.netty.channel io.netty.util.concurrent
@@ -234,7 +234,7 @@ class ArchitectureTest {
             monitor.outage   | model evaluate.. silence monitor.alert monitor.registry monitor.coverage |                        | outages are found from alerts, which only rules and lifecycle change
             monitor.plan     | model oncall store.outbox              |                                         | who is told of a change is decided without SQL, threads and clock
             monitor.simulate | model bus platform.json evaluate.. oncall silence monitor monitor.registry monitor.teams monitor.notifications store store.outbox | io.vertx.core.json           | runs monitors off line: no clock, no bus, no disk
-            collect..        | model bus platform.. serve connect membership store store.kept | io.vertx.. io.micrometer.. io.netty.. com.. oshi.. javax.. | a source knows neither rules nor receivers
+            collect..        | model bus platform.. serve connect membership store store.kept | io.vertx.. io.micrometer.. io.netty.. com.. oshi.. javax.. org.htmlunit.cyberneko.. org.xml.sax.. | a source knows neither rules nor receivers
             """)
     void decidesWithoutTheRest(String area, String ours, String libraries, String reason) {
         List<String> names = words(ours).stream().map(name -> "." + name).toList();
