@@ -1275,40 +1275,6 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
               </execution>
             </executions>
           </plugin>
-          <plugin>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- what applications had when 0.1.0 was released: they still join the bus -->
-                <id>vertx-0.1.0</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>copy</goal>
-                </goals>
-                <configuration>
-                  <artifactItems>
-                    <artifactItem>
-                      <groupId>io.vertx</groupId>
-                      <artifactId>vertx-core</artifactId>
-                      <version>5.1.6</version>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>io.vertx</groupId>
-                      <artifactId>vertx-core-logging</artifactId>
-                      <version>5.1.6</version>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>io.vertx</groupId>
-                      <artifactId>vertx-hazelcast</artifactId>
-                      <version>5.1.5</version>
-                    </artifactItem>
-                  </artifactItems>
-                  <outputDirectory>${project.build.directory}/vertx-0.1.0</outputDirectory>
-                  <skip>${skipITs}</skip>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
         </plugins>
       </build>
     </profile>

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
@@ -48,23 +47,6 @@ public final class TestClassPath {
     public TestClassPath and(Path jarOrFolder) {
         return new TestClassPath(
                 Stream.concat(jars.stream(), Stream.of(jarOrFolder)).toList());
-    }
-
-    /** These, but for the libraries of which a folder has another version. */
-    public TestClassPath replacedBy(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
-            List<Path> others = files.toList();
-            Set<String> names = others.stream().map(TestClassPath::library).collect(Collectors.toSet());
-            return new TestClassPath(Stream.concat(
-                            jars.stream().filter(jar -> !names.contains(library(jar))), others.stream())
-                    .toList());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static String library(Path jar) {
-        return jar.getFileName().toString().replaceFirst("-\\d.*", "");
     }
 
     List<Path> jars() {

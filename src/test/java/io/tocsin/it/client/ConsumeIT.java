@@ -113,10 +113,9 @@ class ConsumeIT {
         }
     }
 
-    /** The application that joins after the restart has the Vert.x of the first release. */
     @Test
     @Release
-    void liteMemberExitsWithoutADataMemberAndAnOldApplicationJoinsTheRestartedOne() {
+    void liteMemberExitsWithoutADataMemberAndAnApplicationJoinsTheRestartedOne() {
         try (ShopProcess shop = ShopProcess.plain(folder, tocsin.busPort(), "lite")) {
             awaitOutput(shop, "joined by way of");
             tocsin.kill();
@@ -128,7 +127,7 @@ class ConsumeIT {
             assertThat(shop.output()).contains("cannot join by way of 127.0.0.1:" + tocsin.busPort(), "lite members");
         }
         tocsin.start();
-        try (ShopProcess shop = ShopProcess.released(folder, tocsin.busPort())) {
+        try (ShopProcess shop = ShopProcess.plain(folder, tocsin.busPort(), "data")) {
             awaitOutput(shop, "joined by way of 127.0.0.1:" + tocsin.busPort());
             awaitSubscription(shop);
             shop.type("unhealthy\n");

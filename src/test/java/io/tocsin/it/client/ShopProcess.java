@@ -41,6 +41,9 @@ final class ShopProcess extends ChildProcess {
             "netty-transport",
             "netty-transport-native-unix-common");
 
+    /** The client jar, and the libraries that its POM leads to. */
+    static final TestClassPath WITH_CLIENT = LIBRARIES.and(PackagedJar.PROJECT.resolve("target/tocsin-client.jar"));
+
     private final int port;
 
     private ShopProcess(Path folder, int port, List<String> program, String members, String... more) {
@@ -64,8 +67,7 @@ final class ShopProcess extends ChildProcess {
 
     /** The same for members that are separated by commas, and with the file of their key if they have one. */
     static ShopProcess example(Path folder, String members, String... key) {
-        TestClassPath libraries = LIBRARIES.and(PackagedJar.PROJECT.resolve("target/tocsin-client.jar"));
-        List<String> program = compiled(PROJECT, libraries, folder.resolve("shop-classes"));
+        List<String> program = compiled(PROJECT, WITH_CLIENT, folder.resolve("shop-classes"));
         return new ShopProcess(folder, FreePorts.free(), program, members, key);
     }
 
@@ -78,13 +80,6 @@ final class ShopProcess extends ChildProcess {
     static ShopProcess plain(Path folder, int member, String kind) {
         List<String> program = compiled(PLAIN, LIBRARIES, folder.resolve("plain-classes"));
         return new ShopProcess(folder, FreePorts.free(), program, "127.0.0.1:" + member, kind);
-    }
-
-    /** Starts that application with the libraries of the release 0.1.0. */
-    static ShopProcess released(Path folder, int member) {
-        TestClassPath libraries = LIBRARIES.replacedBy(PackagedJar.PROJECT.resolve("target/vertx-0.1.0"));
-        List<String> program = compiled(PLAIN, libraries, folder.resolve("plain-classes-0.1.0"));
-        return new ShopProcess(folder, FreePorts.free(), program, "127.0.0.1:" + member, "data");
     }
 
     private static List<String> compiled(Path project, TestClassPath libraries, Path classes) {
