@@ -22,7 +22,7 @@ final class CdsTrainingCommands {
     /** {@code args}: the rules folder. */
     public static void main(String[] args) throws IOException {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
-        Terminal silent = new Terminal(nowhere, nowhere, Map.of(), false, false, 80, Clock.systemUTC());
+        Terminal silent = new Terminal(nowhere, nowhere, Map.of(), false, false, 80, Clock.systemUTC(), null);
         Cli.run(new String[] {"check", args[0]}, silent, Main.services());
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread member = new Thread(() -> answer(server), "member");

@@ -231,7 +231,7 @@ class ApiContractTest {
     /** The link in a notification, signed with the key of the appliance. */
     private static String answerLink() {
         Path key = home.resolve("data").resolve("session.key");
-        AccountsSettings accounts = new AccountsSettings(null, null, null, key, AccountsSettings.SESSION);
+        AccountsSettings accounts = new AccountsSettings(null, null, null, key, AccountsSettings.SESSION, null);
         AnswerLinks links =
                 new AnswerLinks(SessionKey.of(accounts), Duration.ofHours(1), Instant::now, receiver -> receiver);
         Alert alert = AlertJson.decode(json("/api/v1/alerts/" + critical));

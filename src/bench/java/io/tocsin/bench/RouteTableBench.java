@@ -17,6 +17,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -107,8 +108,8 @@ final class RouteTableBench {
     }
 
     private static Cost cost(RuleSet rules, int alerts, int teams) {
-        SessionSettings session =
-                new SessionSettings("default", null, TTL, Duration.ofHours(24), new SeriesLimit(Integer.MAX_VALUE));
+        SessionSettings session = new SessionSettings(
+                "default", null, TTL, Duration.ofHours(24), new SeriesLimit(Integer.MAX_VALUE), ZoneOffset.UTC);
         try (ClusterSimulator cluster = new ClusterSimulator(rules)) {
             cluster.open(new MonitorSettings(session, Set.of("log", "slack", "pagerduty", "chat", "pager")), BEGIN);
             double ofAlert = perReading(cluster, alerts, teams, BEGIN.plusSeconds(1));

@@ -15,6 +15,7 @@ import io.tocsin.silence.SilenceIndex;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +120,12 @@ final class SuppressionBench {
     /** The processor time of a new alert in microseconds. */
     private static double perAlert(RuleSet rules, SilenceIndex silences, boolean failed, int alerts) {
         SessionSettings session = new SessionSettings(
-                "default", null, Duration.ofMinutes(1), Duration.ofHours(24), new SeriesLimit(Integer.MAX_VALUE));
+                "default",
+                null,
+                Duration.ofMinutes(1),
+                Duration.ofHours(24),
+                new SeriesLimit(Integer.MAX_VALUE),
+                ZoneOffset.UTC);
         List<Telemetry> readings = new ArrayList<>(alerts);
         for (int i = 0; i < alerts; i++) {
             Head head = Head.of("default", failed ? "n1" : "n" + i % 100, BEGIN, TTL);

@@ -10,6 +10,7 @@ import io.tocsin.monitor.registry.Step;
 import io.tocsin.monitor.simulate.ClusterSimulator;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
 
@@ -23,7 +24,8 @@ final class WholeSession implements Contender {
                 null,
                 Duration.ofSeconds(60),
                 Duration.ofHours(24),
-                new SeriesLimit(Integer.MAX_VALUE));
+                new SeriesLimit(Integer.MAX_VALUE),
+                ZoneOffset.UTC);
         cluster = new ClusterSimulator(rules);
         cluster.open(new MonitorSettings(session, Set.of("log")), Traffic.BEGIN);
     }

@@ -25,11 +25,6 @@ public record Decoded(List<Telemetry> accepted, List<Rejected> rejected, String 
         rejected = List.copyOf(rejected);
     }
 
-    /** A result without warnings. */
-    public Decoded(List<Telemetry> accepted, List<Rejected> rejected, String cluster) {
-        this(accepted, rejected, cluster, List.of());
-    }
-
     /** The same result with warnings. */
     public Decoded warning(List<String> texts) {
         return texts.isEmpty() ? this : new Decoded(accepted, rejected, cluster, texts);
@@ -37,7 +32,7 @@ public record Decoded(List<Telemetry> accepted, List<Rejected> rejected, String 
 
     /** Derives the cluster from the messages. */
     public Decoded(List<Telemetry> accepted, List<Rejected> rejected) {
-        this(accepted, rejected, TelemetryBatch.only(accepted));
+        this(accepted, rejected, TelemetryBatch.only(accepted), List.of());
     }
 
     /** The same result after some of the valid messages were refused. */

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 public record MappingSettings(List<String> node, List<String> cluster, Map<String, String> names) {
     /** The mapping without configuration. */
     public static final MappingSettings DEFAULT =
-            new MappingSettings(List.of("node", "instance", "host.name"), List.of("cluster"));
+            new MappingSettings(List.of("node", "instance", "host.name"), List.of("cluster"), Map.of());
 
     /** {@code host:port}, {@code [address]:port}, or a URL, of which the host is group 1 or 2. */
     private static final Pattern INSTANCE = Pattern.compile(
@@ -33,11 +33,6 @@ public record MappingSettings(List<String> node, List<String> cluster, Map<Strin
         node = List.copyOf(node);
         cluster = List.copyOf(cluster);
         names = Map.copyOf(names);
-    }
-
-    /** Without other names. */
-    public MappingSettings(List<String> node, List<String> cluster) {
-        this(node, cluster, Map.of());
     }
 
     /** The monitored cluster that the labels name; null if they name none. */

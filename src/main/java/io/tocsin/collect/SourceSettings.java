@@ -6,7 +6,6 @@ import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.collect.push.PushSettings;
 import io.tocsin.collect.query.QuerySettings;
 import io.tocsin.collect.scrape.ScrapeSettings;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -42,36 +41,6 @@ public record SourceSettings(
             List.of(),
             AlertmanagerSettings.DEFAULT,
             PushSettings.DEFAULT,
-            Map.of());
-
-    /** Without queries. */
-    public SourceSettings(
-            MappingSettings mapping,
-            ExporterSettings exporters,
-            List<ScrapeSettings> scrape,
-            AlertmanagerSettings alertmanager,
-            PushSettings push,
-            Map<String, CheckInSettings> checkIns) {
-        this(mapping, exporters, scrape, alertmanager, push, checkIns, List.of());
-    }
-
-    /** For programs that were written when a reload read the files of exporters from {@code origin}, which is ignored. */
-    public SourceSettings(
-            MappingSettings mapping,
-            ExporterSettings exporters,
-            List<ScrapeSettings> scrape,
-            AlertmanagerSettings alertmanager,
-            PushSettings push,
-            Map<String, CheckInSettings> checkIns,
-            ConfigSource origin) {
-        this(mapping, exporters, scrape, alertmanager, push, checkIns);
-    }
-
-    /** The argument for that constructor. It names no file; {@code Settings.origin} does. */
-    public ConfigSource origin() {
-        return new ConfigSource(null);
-    }
-
-    /** @param configFile a configuration file; null for none */
-    public record ConfigSource(Path configFile) {}
+            Map.of(),
+            List.of());
 }

@@ -34,12 +34,10 @@ public final class ConnectorVertx extends VertxWrapper {
     private final Duration limit;
     private final ClientTlsSettings trust;
 
-    /** @param limit the time to look a host up and to connect */
-    public ConnectorVertx(Connector connector, Duration limit) {
-        this(connector, limit, ClientTlsSettings.DEFAULT);
-    }
-
-    /** @param trust how HTTP clients check servers */
+    /**
+     * @param limit the time to look a host up and to connect
+     * @param trust how HTTP clients check servers
+     */
     public ConnectorVertx(Connector connector, Duration limit, ClientTlsSettings trust) {
         super((VertxInternal) connector.vertx());
         this.connector = connector;

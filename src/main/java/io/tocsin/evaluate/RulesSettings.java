@@ -15,9 +15,4 @@ import java.time.ZoneId;
  * @param share whether members that share a database also share edits of their rules
  */
 public record RulesSettings(
-        Path path, Duration staleAfter, boolean watch, ZoneId zone, Duration stuckAfter, boolean share) {
-    /** Settings that share edits. */
-    public RulesSettings(Path path, Duration staleAfter, boolean watch, ZoneId zone, Duration stuckAfter) {
-        this(path, staleAfter, watch, zone, stuckAfter, true);
-    }
-}
+        Path path, Duration staleAfter, boolean watch, ZoneId zone, Duration stuckAfter, boolean share) {}

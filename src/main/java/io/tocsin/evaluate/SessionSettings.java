@@ -3,7 +3,6 @@ package io.tocsin.evaluate;
 import io.tocsin.model.Topology;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 
 /**
@@ -38,11 +37,5 @@ public record SessionSettings(
             SeriesLimit limit,
             ZoneId zone) {
         this(cluster, topology, defaultTtl, staleAfter, limit, zone, List.of());
-    }
-
-    /** With the time of day in UTC. */
-    public SessionSettings(
-            String cluster, Topology topology, Duration defaultTtl, Duration staleAfter, SeriesLimit limit) {
-        this(cluster, topology, defaultTtl, staleAfter, limit, ZoneOffset.UTC);
     }
 }

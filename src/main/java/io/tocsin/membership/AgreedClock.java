@@ -42,13 +42,8 @@ public final class AgreedClock extends Clock {
 
     private long jumpNanos;
 
-    /** The clock of a process without other members; in use from now on. */
-    public AgreedClock(Clock wall) {
-        this(wall, System::nanoTime);
-    }
-
     /**
-     * The same with another monotonic clock, by which it tells the passing of time from a jump.
+     * The clock of a process without other members; in use from now on. By the monotonic clock, it tells the passing of time from a jump.
      *
      * @param nanos nanoseconds since any moment; never goes backward
      */

@@ -24,17 +24,6 @@ public record LocalMember(
         Supplier<Instant> clock,
         Supplier<Set<String>> alive,
         LongSupplier nanos) {
-    /** A member with the monotonic clock of the system. */
-    public LocalMember(
-            String name, String version, boolean sharedStore, Supplier<Instant> clock, Supplier<Set<String>> alive) {
-        this(name, version, sharedStore, clock, alive, System::nanoTime);
-    }
-
-    /** A member whose store knows no other processes. */
-    public LocalMember(String name, String version, boolean sharedStore, Supplier<Instant> clock) {
-        this(name, version, sharedStore, clock, Set::of);
-    }
-
     /** The same member with the live processes that its store knows. */
     public LocalMember withLiveProcesses(Supplier<Set<String>> living) {
         return new LocalMember(name, version, sharedStore, clock, living, nanos);
@@ -47,6 +36,6 @@ public record LocalMember(
 
     /** A member of the current version. */
     public static LocalMember of(String name, boolean sharedStore, Supplier<Instant> clock) {
-        return new LocalMember(name, ProductVersion.running().text(), sharedStore, clock);
+        return new LocalMember(name, ProductVersion.running().text(), sharedStore, clock, Set::of, System::nanoTime);
     }
 }

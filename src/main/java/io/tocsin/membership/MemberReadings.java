@@ -56,12 +56,8 @@ final class MemberReadings {
     /**
      * @param configuredMembers the configured member list
      * @param begun when this member started to observe the others
+     * @param seen tells which members are still being set up
      */
-    MemberReadings(ConfiguredMembers configuredMembers, Instant begun) {
-        this(configuredMembers, begun, MembersSeen.all());
-    }
-
-    /** @param seen tells which members are still being set up */
     MemberReadings(ConfiguredMembers configuredMembers, Instant begun, MembersSeen seen) {
         this.seen = seen;
         this.configuredMembers = configuredMembers;

@@ -30,24 +30,12 @@ public record GroupState(
         Repair repair,
         Set<String> awaitedBy) {
     /** That of an alert that has never been part of a group. */
-    public static final GroupState NONE = new GroupState(Mentions.NONE, null, null, false, null, false, null, null);
+    public static final GroupState NONE =
+            new GroupState(Mentions.NONE, null, null, false, null, false, null, null, Set.of());
 
     /** Copies the receivers. */
     public GroupState {
         awaitedBy = Set.copyOf(awaitedBy);
-    }
-
-    /** For an alert whose end is owed only to its own receivers. */
-    public GroupState(
-            Mentions mentions,
-            OutageResponse response,
-            Cover cover,
-            boolean paused,
-            Instant unnamedSince,
-            boolean overdue,
-            Duration waitAfter,
-            Repair repair) {
-        this(mentions, response, cover, paused, unnamedSince, overdue, waitAfter, repair, Set.of());
     }
 
     /**

@@ -44,42 +44,14 @@ public record Incident(
         effects = List.copyOf(effects);
     }
 
-    /** Of an alert without a likely cause or a group. */
-    public Incident(
-            String id,
-            List<String> consequences,
-            int more,
-            List<String> continues,
-            String continuedBy,
-            TeamAcks teamAcks,
-            List<String> effects) {
-        this(id, consequences, more, continues, continuedBy, teamAcks, effects, GroupLink.NONE);
-    }
-
-    /** Of an alert that is the likely cause of none. */
-    public Incident(
-            String id,
-            List<String> consequences,
-            int more,
-            List<String> continues,
-            String continuedBy,
-            TeamAcks teamAcks) {
-        this(id, consequences, more, continues, continuedBy, teamAcks, List.of());
-    }
-
     /** Whether a notification is the first that a team hears of a cause, which somebody is working on already. */
     public static boolean isTaken(Notification one) {
         return one.has(Circumstance.Kind.TAKEN);
     }
 
-    /** Of an alert that no team has acknowledged for itself. */
-    public Incident(String id, List<String> consequences, int more, List<String> continues, String continuedBy) {
-        this(id, consequences, more, continues, continuedBy, TeamAcks.NONE);
-    }
-
     /** Of an alert that continues no message of another one. */
     public Incident(String id, List<String> consequences, int more) {
-        this(id, consequences, more, List.of(), null);
+        this(id, consequences, more, List.of(), null, TeamAcks.NONE, List.of(), GroupLink.NONE);
     }
 
     /** That of an alert; one without relations to others if the alert has none. */

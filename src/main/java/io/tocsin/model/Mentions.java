@@ -26,7 +26,7 @@ public record Mentions(
     public static final Instant NOT_YET = Instant.MAX;
 
     /** Those of an alert whose messages are only about itself. */
-    public static final Mentions NONE = new Mentions(Map.of(), Map.of());
+    public static final Mentions NONE = new Mentions(Map.of(), Map.of(), Map.of());
 
     /** Bounds what is stored with an alert. A further one counts as not named, so it gets a message of its own. */
     private static final int MOST_NAMED = 5000;
@@ -38,11 +38,6 @@ public record Mentions(
         kept.keySet().retainAll(named.keySet());
         kept.replaceAll((alert, times) -> Map.copyOf(times));
         later = Map.copyOf(kept);
-    }
-
-    /** Mentions that count for each receiver that has had a message since. */
-    public Mentions(Map<String, Instant> messages, Map<ShownAlert, Instant> named) {
-        this(messages, named, Map.of());
     }
 
     /** The same after some receivers were sent a message that names or counts some alerts. */

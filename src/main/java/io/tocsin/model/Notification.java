@@ -48,71 +48,6 @@ public record Notification(
                 circumstances == null ? EarlierTexts.circumstances(change, detail, alert) : List.copyOf(circumstances);
     }
 
-    /** One whose circumstances only its detail states. */
-    public Notification(
-            Alert alert,
-            String receiver,
-            ChangeKind change,
-            Reason reason,
-            String detail,
-            boolean first,
-            boolean answered,
-            boolean routed,
-            boolean spared,
-            Instant createdAt,
-            NotificationState state,
-            String stateDetail,
-            Instant nextAttemptAt,
-            List<Attempt> attempts) {
-        this(
-                alert,
-                receiver,
-                change,
-                reason,
-                detail,
-                first,
-                answered,
-                routed,
-                spared,
-                createdAt,
-                state,
-                stateDetail,
-                nextAttemptAt,
-                attempts,
-                null);
-    }
-
-    /** Of which the kind of change says all, with a message of its own. */
-    public Notification(
-            Alert alert,
-            String receiver,
-            ChangeKind change,
-            String detail,
-            boolean first,
-            boolean answered,
-            boolean routed,
-            Instant createdAt,
-            NotificationState state,
-            String stateDetail,
-            Instant nextAttemptAt,
-            List<Attempt> attempts) {
-        this(
-                alert,
-                receiver,
-                change,
-                null,
-                detail,
-                first,
-                answered,
-                routed,
-                false,
-                createdAt,
-                state,
-                stateDetail,
-                nextAttemptAt,
-                attempts);
-    }
-
     /** For a receiver that the alert is routed to and that was sent no acknowledgement. */
     public Notification(
             Alert alert,
@@ -129,15 +64,18 @@ public record Notification(
                 alert,
                 receiver,
                 change,
+                null,
                 detail,
                 first,
                 false,
                 true,
+                false,
                 createdAt,
                 state,
                 stateDetail,
                 nextAttemptAt,
-                attempts);
+                attempts,
+                null);
     }
 
     /**
@@ -252,7 +190,8 @@ public record Notification(
                 state,
                 stateDetail,
                 nextAttemptAt,
-                attempts);
+                attempts,
+                null);
     }
 
     /** The same with another {@link #reason}. */

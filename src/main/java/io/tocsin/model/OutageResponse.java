@@ -33,17 +33,6 @@ public record OutageResponse(
         shown = shown == null ? null : Set.copyOf(shown);
     }
 
-    /** One of which it is unknown what its author was shown. */
-    public OutageResponse(
-            String id,
-            Instant asOf,
-            Set<String> nodes,
-            Instant wave,
-            Set<Routing> routings,
-            List<List<LabelMatcher>> matchers) {
-        this(id, asOf, nodes, wave, routings, matchers, null);
-    }
-
     /** The {@link #id} of a person's acknowledgement. */
     public static String idOfAck(String by) {
         return "ack " + by;

@@ -29,16 +29,6 @@ public record Posting(
         annotations = annotations == null ? null : Map.copyOf(annotations);
     }
 
-    /** One whose annotations are unknown. */
-    public Posting(Instant startsAt, boolean repeated, List<Sender> senders, Map<String, String> sent) {
-        this(startsAt, repeated, senders, sent, null);
-    }
-
-    /** One of which it is unknown with which labels it was posted. */
-    public Posting(Instant startsAt, boolean repeated, List<Sender> senders) {
-        this(startsAt, repeated, senders, null);
-    }
-
     /**
      * A system that repeats an alert.
      *

@@ -32,13 +32,8 @@ public record Resolution(Instant at, String because, String by, Double value, Ba
         basis = basis == null ? EarlierTexts.basis(because, by) : basis;
     }
 
-    /** An end whose basis only its words state. */
-    public Resolution(Instant at, String because, String by, Double value) {
-        this(at, because, by, value, null);
-    }
-
     /** An end at an unknown value. */
     public Resolution(Instant at, String because, String by) {
-        this(at, because, by, null);
+        this(at, because, by, null, null);
     }
 }

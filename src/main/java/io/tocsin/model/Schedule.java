@@ -41,21 +41,10 @@ public record Schedule(
         left = Map.copyOf(left);
     }
 
-    /** One in which no row has ended. */
-    public Schedule(
-            Instant origin,
-            List<Row> rows,
-            Map<String, Instant> escalated,
-            Map<String, Instant> left,
-            Ladder ladder,
-            Rise rise) {
-        this(origin, rows, escalated, left, ladder, rise, RowEnds.NONE);
-    }
-
     /** One without a {@link #rise}. */
     public Schedule(
             Instant origin, List<Row> rows, Map<String, Instant> escalated, Map<String, Instant> left, Ladder ladder) {
-        this(origin, rows, escalated, left, ladder, null);
+        this(origin, rows, escalated, left, ladder, null, RowEnds.NONE);
     }
 
     /**

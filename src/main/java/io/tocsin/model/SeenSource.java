@@ -37,12 +37,6 @@ public record SeenSource(
         labels = Map.copyOf(labels);
     }
 
-    /** Without labels. */
-    public SeenSource(
-            String node, String check, Instant lastSeen, boolean silent, long ttlMillis, int transientNodesId) {
-        this(node, check, lastSeen, silent, ttlMillis, transientNodesId, Map.of());
-    }
-
     /** The labels of a check that is the heartbeat of a monitoring system, with its {@link Source#heartbeat}, which may be null. */
     public static Map<String, Map<String, String>> heartbeat(String partners) {
         return partners == null

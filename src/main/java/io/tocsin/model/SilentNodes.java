@@ -11,14 +11,9 @@ package io.tocsin.model;
  * @param machines whether a {@linkplain Source#machine machine} is among three such nodes
  */
 public record SilentNodes(String label, String value, int silent, int nodes, boolean together, boolean machines) {
-    /** Nodes that are no machines. */
-    public SilentNodes(String label, String value, int silent, int nodes, boolean together) {
-        this(label, value, silent, nodes, together, false);
-    }
-
     /** Nodes that fell silent together. */
     public SilentNodes(String label, String value, int silent, int nodes) {
-        this(label, value, silent, nodes, true);
+        this(label, value, silent, nodes, true, false);
     }
 
     /** What the nodes have in common: {@code rack r7}, {@code all nodes}. */

@@ -35,42 +35,6 @@ public record Source(
         labels = Map.copyOf(labels);
     }
 
-    /** A source that is neither a machine nor a heartbeat. */
-    public Source(
-            String node,
-            String check,
-            Instant lastSeen,
-            boolean silent,
-            int observers,
-            Map<String, String> labels,
-            boolean heard,
-            boolean monitoringSystem) {
-        this(node, check, lastSeen, silent, observers, labels, heard, monitoringSystem, false, null);
-    }
-
-    /** A source that is no monitoring system. */
-    public Source(
-            String node,
-            String check,
-            Instant lastSeen,
-            boolean silent,
-            int observers,
-            Map<String, String> labels,
-            boolean heard) {
-        this(node, check, lastSeen, silent, observers, labels, heard, false);
-    }
-
-    /** A source that is heard unless it is silent. */
-    public Source(
-            String node, String check, Instant lastSeen, boolean silent, int observers, Map<String, String> labels) {
-        this(node, check, lastSeen, silent, observers, labels, !silent);
-    }
-
-    /** Without labels. */
-    public Source(String node, String check, Instant lastSeen, boolean silent, int observers) {
-        this(node, check, lastSeen, silent, observers, Map.of());
-    }
-
     /** Its name in the store and in explanations: {@code n1} or {@code n1/persistence_check}. */
     public String name() {
         return name(node, check);

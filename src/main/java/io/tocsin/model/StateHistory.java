@@ -20,7 +20,7 @@ import java.util.List;
  */
 public record StateHistory(List<Change> changes, Instant since, Severity worst, double leave, Instant criticalSince) {
     /** An alert that has been in one state since it fired. */
-    public static final StateHistory NONE = new StateHistory(List.of(), null, null, 0);
+    public static final StateHistory NONE = new StateHistory(List.of(), null, null, 0, null);
 
     /** Older changes do not count, as there is a state each minute. */
     public static final Duration SPAN = Duration.ofMinutes(20);
@@ -36,11 +36,6 @@ public record StateHistory(List<Change> changes, Instant since, Severity worst, 
 
     public StateHistory {
         changes = List.copyOf(changes);
-    }
-
-    /** One without a {@link #criticalSince}. */
-    public StateHistory(List<Change> changes, Instant since, Severity worst, double leave) {
-        this(changes, since, worst, leave, null);
     }
 
     /**

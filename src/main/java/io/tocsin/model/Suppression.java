@@ -57,28 +57,9 @@ public record Suppression(
         cause = cause == null && kind == Kind.CONSEQUENCE ? EarlierTexts.causeName(comment) : cause;
     }
 
-    /** One whose cause only its comment names. */
-    public Suppression(
-            Kind kind,
-            String id,
-            String by,
-            String comment,
-            Instant since,
-            Instant until,
-            Duration waitAfter,
-            boolean likely) {
-        this(kind, id, by, comment, since, until, waitAfter, likely, null);
-    }
-
-    /** One that is no guess. */
-    public Suppression(
-            Kind kind, String id, String by, String comment, Instant since, Instant until, Duration waitAfter) {
-        this(kind, id, by, comment, since, until, waitAfter, false);
-    }
-
     /** One without {@link #waitAfter}. */
     public Suppression(Kind kind, String id, String by, String comment, Instant since, Instant until) {
-        this(kind, id, by, comment, since, until, null);
+        this(kind, id, by, comment, since, until, null, false, null);
     }
 
     /** What can suppress an alert. */

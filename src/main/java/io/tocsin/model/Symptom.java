@@ -39,21 +39,6 @@ public record Symptom(
         annotations = annotations == null ? null : Map.copyOf(annotations);
     }
 
-    /** Without annotations. */
-    public Symptom(
-            Severity severity,
-            String message,
-            Double value,
-            Double limit,
-            LimitType limitType,
-            Map<String, Object> context,
-            Duration quietFor,
-            String runbook,
-            List<RuleRef> rules,
-            Map<String, String> sent) {
-        this(severity, message, value, limit, limitType, context, quietFor, runbook, rules, sent, null);
-    }
-
     /** That of one of Tocsin's own alerts. */
     public Symptom(
             Severity severity,
@@ -65,7 +50,7 @@ public record Symptom(
             Duration quietFor,
             String runbook,
             List<RuleRef> rules) {
-        this(severity, message, value, limit, limitType, context, quietFor, runbook, rules, null);
+        this(severity, message, value, limit, limitType, context, quietFor, runbook, rules, null, null);
     }
 
     /** The same with another {@link #sent}. */

@@ -39,37 +39,4 @@ public record Trend(
         int samples,
         boolean warm,
         boolean fresh,
-        String type) {
-
-    /** A trend of a series of unknown type. */
-    public Trend(
-            String key,
-            String node,
-            String subject,
-            String metric,
-            double value,
-            double mean,
-            double deviation,
-            double slopePerMinute,
-            double baselineMean,
-            double baselineDeviation,
-            int samples,
-            boolean warm,
-            boolean fresh) {
-        this(
-                key,
-                node,
-                subject,
-                metric,
-                value,
-                mean,
-                deviation,
-                slopePerMinute,
-                baselineMean,
-                baselineDeviation,
-                samples,
-                warm,
-                fresh,
-                null);
-    }
-}
+        String type) {}

@@ -60,28 +60,17 @@ public record WebhookMessage(
         public Content {
             labels = Map.copyOf(labels);
         }
-
-        /** Without a group. */
-        public Content(
-                String message,
-                Severity severity,
-                String node,
-                Map<String, String> labels,
-                String link,
-                Duration endsAfter) {
-            this(message, severity, node, labels, link, endsAfter, null);
-        }
     }
 
     /** Says how long the open alerts of a webhook last after their latest start; null for no limit. */
     public static WebhookMessage duration(String webhook, Duration endsAfter) {
-        Content content = new Content("ends_after is in force", Severity.INFO, null, Map.of(), null, endsAfter);
+        Content content = new Content("ends_after is in force", Severity.INFO, null, Map.of(), null, endsAfter, null);
         return new WebhookMessage(webhook, Map.of(), Kind.DURATION, null, null, content);
     }
 
     /** Says why a body was refused. */
     public static WebhookMessage refusal(String webhook, Map<String, String> fixedLabels, String reason) {
-        Content content = new Content(reason, Severity.WARNING, null, fixedLabels, null, null);
+        Content content = new Content(reason, Severity.WARNING, null, fixedLabels, null, null, null);
         return new WebhookMessage(webhook, fixedLabels, Kind.REFUSAL, null, null, content);
     }
 }

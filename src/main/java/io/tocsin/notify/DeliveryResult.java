@@ -72,14 +72,9 @@ public sealed interface DeliveryResult {
             MESSAGE
         }
 
-        /** After an error of the service. */
-        public Retry(String reason, Optional<Duration> after, Map<String, String> progress) {
-            this(reason, after, progress, Cause.SERVICE);
-        }
-
         /** Of which the receiver needs to know nothing later. */
         public Retry(String reason, Optional<Duration> after) {
-            this(reason, after, Map.of());
+            this(reason, after, Map.of(), Cause.SERVICE);
         }
 
         private static final String NEXT = "next";
@@ -98,7 +93,10 @@ public sealed interface DeliveryResult {
         /** Retry at once as plain text, as the service refuses the layout of the message. */
         public static Retry asPlainText(String reason) {
             return new Retry(
-                    "plain text follows: " + reason, Optional.of(Duration.ofSeconds(1)), Map.of(NEXT, PLAIN_TEXT));
+                    "plain text follows: " + reason,
+                    Optional.of(Duration.ofSeconds(1)),
+                    Map.of(NEXT, PLAIN_TEXT),
+                    Cause.SERVICE);
         }
 
         /** Whether an earlier attempt ended with {@link #asPlainText}. */

@@ -40,19 +40,6 @@ public record ReceiverAnswer(
         this(receiver, way, what, alertId, person, name, account, known, certain, null);
     }
 
-    /** One that is certain to come from its receiver if the service shows it already. */
-    public ReceiverAnswer(
-            String receiver,
-            Answer.Way way,
-            Answer what,
-            String alertId,
-            String person,
-            String name,
-            String account,
-            boolean known) {
-        this(receiver, way, what, alertId, person, name, account, known, known);
-    }
-
     /** The name under which it is carried out. */
     public String actor() {
         return account == null ? name : account;

@@ -30,29 +30,15 @@ public record ReceiverServices(
         AnswerPaths answerPaths,
         Supplier<Recipients> onCall) {
 
-    /** Without links to answer notifications. */
-    public ReceiverServices(
-            Connector connector,
-            Supplier<Instant> now,
-            FencingCheck fence,
-            Function<String, CompletionStage<List<Map<String, String>>>> progress) {
-        this(connector, now, fence, progress, AnswerPaths.NONE);
-    }
-
-    /** With nobody on call. */
-    public ReceiverServices(
-            Connector connector,
-            Supplier<Instant> now,
-            FencingCheck fence,
-            Function<String, CompletionStage<List<Map<String, String>>>> progress,
-            AnswerPaths paths) {
-        this(connector, now, fence, progress, paths, () -> new Recipients(Set.of()));
-    }
-
     /** For a process without other members, and a receiver without recorded progress. */
     public static ReceiverServices of(Connector connector, Supplier<Instant> now) {
         return new ReceiverServices(
-                connector, now, FencingCheck.ALWAYS, alertId -> CompletableFuture.completedStage(List.of()));
+                connector,
+                now,
+                FencingCheck.ALWAYS,
+                alertId -> CompletableFuture.completedStage(List.of()),
+                AnswerPaths.NONE,
+                () -> new Recipients(Set.of()));
     }
 
     /** The same with links to answer notifications. */

@@ -68,21 +68,7 @@ public final class Recipients {
      * @param takeovers who is on call instead of the person whom the rota names
      */
     public Recipients(Set<String> receivers, OnCallSettings settings, Collection<Takeover> takeovers) {
-        this(receivers, settings, takeovers, Map.of());
-    }
-
-    /**
-     * For a configuration in which contact methods fail.
-     *
-     * @param settings with the contacts that work
-     * @param failing by person, the others, as {@link PersonWays#failing} has them
-     */
-    public Recipients(
-            Set<String> receivers,
-            OnCallSettings settings,
-            Collection<Takeover> takeovers,
-            Map<String, Map<Contact, String>> failing) {
-        this(receivers, settings, takeovers, failing, List.of());
+        this(receivers, settings, takeovers, Map.of(), List.of());
     }
 
     /** The same where people are away. */

@@ -38,11 +38,6 @@ public record StoredWays(Choice choice, String phone, Map<WayKind, Report> repor
      * @param zone the time zone that was chosen with them
      */
     public record Choice(List<Contact> contacts, QuietHours quietHours, ZoneId zone, boolean neverQuiet) {
-        /** One that leaves the quiet hours for all in force, unless it has its own. */
-        public Choice(List<Contact> contacts, QuietHours quietHours, ZoneId zone) {
-            this(contacts, quietHours, zone, false);
-        }
-
         public Choice {
             contacts = List.copyOf(contacts);
         }

@@ -34,19 +34,6 @@ public record AlertSummary(
     public static final Comparator<AlertSummary> EARLIEST_FIRST =
             Comparator.comparing(AlertSummary::firedAt).thenComparing(AlertSummary::id);
 
-    /** Of an alert that is no change. */
-    public AlertSummary(
-            String id,
-            AlertKey key,
-            String node,
-            Severity severity,
-            Instant firedAt,
-            Instant resolvedAt,
-            Handling handling,
-            Wording wording) {
-        this(id, key, node, severity, firedAt, resolvedAt, handling, wording, false, null);
-    }
-
     /** Of an alert that has fired, without its wording. */
     public static AlertSummary of(Alert alert) {
         Instant end = alert.resolution() == null ? null : alert.resolution().at();

@@ -63,79 +63,6 @@ public record ClusterSnapshot(
         readings = List.copyOf(readings);
     }
 
-    /** Without readings. */
-    public ClusterSnapshot(
-            long epoch,
-            List<Life> open,
-            Map<AlertKey, Long> lives,
-            List<SeenSource> sources,
-            List<Fired> fired,
-            List<Life> muted,
-            List<Life> recovered,
-            long lifeFloor,
-            List<Life> unreported,
-            Map<Integer, byte[]> state,
-            List<Life> interrupted,
-            List<Change> changes) {
-        this(
-                epoch,
-                open,
-                lives,
-                sources,
-                fired,
-                muted,
-                recovered,
-                lifeFloor,
-                unreported,
-                state,
-                interrupted,
-                changes,
-                List.of());
-    }
-
-    /** Without changes. */
-    public ClusterSnapshot(
-            long epoch,
-            List<Life> open,
-            Map<AlertKey, Long> lives,
-            List<SeenSource> sources,
-            List<Fired> fired,
-            List<Life> muted,
-            List<Life> recovered,
-            long lifeFloor,
-            List<Life> unreported,
-            Map<Integer, byte[]> state,
-            List<Life> interrupted) {
-        this(
-                epoch,
-                open,
-                lives,
-                sources,
-                fired,
-                muted,
-                recovered,
-                lifeFloor,
-                unreported,
-                state,
-                interrupted,
-                List.of());
-    }
-
-    /** Without interrupted escalations. */
-    public ClusterSnapshot(
-            long epoch,
-            List<Life> open,
-            Map<AlertKey, Long> lives,
-            List<SeenSource> sources,
-            List<Fired> fired,
-            List<Life> muted,
-            List<Life> recovered,
-            long lifeFloor,
-            List<Life> unreported,
-            Map<Integer, byte[]> state) {
-        this(epoch, open, lives, sources, fired, muted, recovered, lifeFloor, unreported, state, List.of());
-    }
-
     /** Without trends, windows and totals. */
     public ClusterSnapshot(
             long epoch,
@@ -147,7 +74,20 @@ public record ClusterSnapshot(
             List<Life> recovered,
             long lifeFloor,
             List<Life> unreported) {
-        this(epoch, open, lives, sources, fired, muted, recovered, lifeFloor, unreported, Map.of());
+        this(
+                epoch,
+                open,
+                lives,
+                sources,
+                fired,
+                muted,
+                recovered,
+                lifeFloor,
+                unreported,
+                Map.of(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     /** The same with other trends, windows and totals. */

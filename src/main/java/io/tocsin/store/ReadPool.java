@@ -43,10 +43,6 @@ final class ReadPool implements AutoCloseable {
         void accept(Connection connection) throws SQLException;
     }
 
-    ReadPool(Database database) {
-        this(database, any -> {});
-    }
-
     ReadPool(Database database, Check check) {
         this.check = check;
         HikariConfig config = new HikariConfig();

@@ -43,12 +43,11 @@ public final class SharedDocuments {
     private volatile Map<String, String> inForce = Map.of();
     private boolean refused;
 
-    /** For the kind of documents that a store has. Nothing is read before {@link #start}. */
-    public SharedDocuments(Vertx vertx, Ownership ownership, DocumentStore store, Listener listener) {
-        this(vertx, ownership, store, listener, MemberRefresh.PATIENCE);
-    }
-
-    /** @param patience how long a change waits for members that do not answer */
+    /**
+     * For the kind of documents that a store has. Nothing is read before {@link #start}.
+     *
+     * @param patience how long a change waits for members that do not answer
+     */
     public SharedDocuments(
             Vertx vertx, Ownership ownership, DocumentStore store, Listener listener, Duration patience) {
         this.vertx = vertx;

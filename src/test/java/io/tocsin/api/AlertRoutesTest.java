@@ -6,14 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.model.AlertState;
+import io.tocsin.model.GroupState;
 import io.tocsin.model.Life;
+import io.tocsin.model.Paging;
+import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.RuleInfo;
+import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
+import io.tocsin.model.StateHistory;
 import io.tocsin.model.Tracking;
 import io.tocsin.store.StoreException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -232,7 +238,17 @@ class AlertRoutesTest {
                 null,
                 Set.of("log"),
                 Set.of("oncall"),
-                Set.of("teams"));
+                Set.of("teams"),
+                RecoveryLog.NONE,
+                StateHistory.NONE,
+                Set.of(),
+                Map.of(),
+                Schedule.NONE,
+                List.of(),
+                Paging.NONE,
+                null,
+                List.of(),
+                GroupState.NONE);
         api.history.lives.put(ID, new Life(life.alert(), tracking, life.because()));
         JsonObject why =
                 answered("/api/v1/alerts/" + ID + "/why", one -> one.encode().contains("muted"));

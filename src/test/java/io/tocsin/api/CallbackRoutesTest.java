@@ -118,11 +118,12 @@ class CallbackRoutesTest {
 
     private static ReceiverAnswer byCall(Answer what, String person) {
         return new ReceiverAnswer(
-                person + "/call", new Answer.Way("call", true), what, ID, person, person, person, true);
+                person + "/call", new Answer.Way("call", true), what, ID, person, person, person, true, true);
     }
 
     private static ReceiverAnswer answer(Answer what, String account) {
-        return new ReceiverAnswer("slack", new Answer.Way("slack", false), what, ID, "U012ABC", "Ann", account, true);
+        return new ReceiverAnswer(
+                "slack", new Answer.Way("slack", false), what, ID, "U012ABC", "Ann", account, true, true);
     }
 
     private String send(ReceiverAnswer answer) throws Exception {

@@ -84,7 +84,8 @@ class LoginRoutesTest {
                 null,
                 "preferred_username",
                 "realm_access.roles",
-                roles);
+                roles,
+                Map.of());
     }
 
     private void start(OidcSettings oidc, String... proxies) throws Exception {

@@ -220,7 +220,7 @@ class SessionRoutesTest {
                     0,
                     null,
                     new AccountsSettings(
-                            same.users(), same.tokens(), Secret.of("another".repeat(5)), null, same.session())));
+                            same.users(), same.tokens(), Secret.of("another".repeat(5)), null, same.session(), null)));
             assertThat(other.call(HttpMethod.GET, SESSION, null, "Cookie", cookie)
                             .statusCode())
                     .isEqualTo(401);
@@ -240,7 +240,7 @@ class SessionRoutesTest {
                     false,
                     0,
                     null,
-                    new AccountsSettings(same.users(), same.tokens(), null, key, same.session())));
+                    new AccountsSettings(same.users(), same.tokens(), null, key, same.session(), null)));
             await().until(() -> !reports.isEmpty());
             assertThat(reports).containsExactly(new JsonObject().put("subject", "accounts"));
         }

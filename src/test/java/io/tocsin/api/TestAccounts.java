@@ -60,7 +60,7 @@ final class TestAccounts {
     }
 
     AccountsSettings settings() {
-        return new AccountsSettings(users, tokens, Secret.of("SECRETMARK".repeat(4)), null, Duration.ofHours(12));
+        return new AccountsSettings(users, tokens, Secret.of("SECRETMARK".repeat(4)), null, Duration.ofHours(12), null);
     }
 
     HttpSettings http() {

@@ -7,11 +7,11 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Source;
 import io.tocsin.model.Transition;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -134,7 +134,7 @@ class AlertJsonTest {
                 "no word",
                 Duration.ofSeconds(30),
                 Duration.ZERO,
-                List.of(new Source("n1", null, SampleAlerts.NOW, true, 2)),
+                List.of(ModelFixtures.source("n1", null, SampleAlerts.NOW, true, 2)),
                 1);
         assertThat(AlertJson.encode(because))
                 .isEqualTo(json("{'rule':{'name':'node is silent','file':'absence/node.drl','line':3},"

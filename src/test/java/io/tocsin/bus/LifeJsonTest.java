@@ -9,10 +9,13 @@ import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.DebugTrace;
 import io.tocsin.model.ExternalAlert;
+import io.tocsin.model.GroupState;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
+import io.tocsin.model.Paging;
 import io.tocsin.model.Reading;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Recurrence;
@@ -20,6 +23,7 @@ import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Rules;
+import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Source;
 import io.tocsin.model.StateHistory;
@@ -99,9 +103,19 @@ class LifeJsonTest {
                 NOW.minusSeconds(5),
                 Set.of("slack", "log"),
                 Set.of("oncall@example.org"),
-                Set.of("teams"));
+                Set.of("teams"),
+                RecoveryLog.NONE,
+                StateHistory.NONE,
+                Set.of(),
+                Map.of(),
+                Schedule.NONE,
+                List.of(),
+                Paging.NONE,
+                null,
+                List.of(),
+                GroupState.NONE);
         assertThat(JSON.tracking(JSON.tracking(tracking))).isEqualTo(tracking);
-        Tracking bare = new Tracking(1, List.of(), null, Set.of(), Set.of());
+        Tracking bare = ModelFixtures.tracking(1, List.of(), null, Set.of(), Set.of());
         assertThat(JSON.tracking(JSON.tracking(bare))).isEqualTo(bare);
         RecoveryLog log = new RecoveryLog(
                 List.of(
@@ -115,7 +129,23 @@ class LifeJsonTest {
                         new RecoveryLog.Attempt(
                                 "restart", "restarted", NOW.plusSeconds(9), null, RecoveryLog.Outcome.RUNNING, "")),
                 "ann");
-        Tracking recovered = new Tracking(1, List.of(), null, Set.of(), Set.of(), Set.of(), log, StateHistory.NONE);
+        Tracking recovered = new Tracking(
+                1,
+                List.of(),
+                null,
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                log,
+                StateHistory.NONE,
+                Set.of(),
+                Map.of(),
+                Schedule.NONE,
+                List.of(),
+                Paging.NONE,
+                null,
+                List.of(),
+                GroupState.NONE);
         assertThat(JSON.tracking(JSON.tracking(recovered))).isEqualTo(recovered);
     }
 
@@ -153,13 +183,13 @@ class LifeJsonTest {
                     Map.of("store_id", "s1", "n", 3L, "list", List.of(1, 2.5)),
                     NOW),
             Rules.clusterHealth("main", List.of("n1", "n2", "n3"), 2, List.of("n2"), List.of("n3")),
-            new Source("n1", null, NOW, true, 3),
-            new Source("n1", "ping", NOW, false, 0),
-            new Source("n2", null, NOW, true, 0, Map.of("rack", "r7")),
+            ModelFixtures.source("n1", null, NOW, true, 3),
+            ModelFixtures.source("n1", "ping", NOW, false, 0),
+            new Source("n2", null, NOW, true, 0, Map.of("rack", "r7"), false, false, false, null),
             new Topology("main", List.of("n2", "n1"), 2),
             new TimeOfDay(23, DayOfWeek.SUNDAY, "Europe/Vienna"),
             new Recurrence("memory_usage", "main", null, 4, Instant.EPOCH, Instant.EPOCH.plusMillis(1)),
-            new Trend("k", "n1", "n1/w", "latency_p95", 1, 2, 3, -4, Double.NaN, 0.1, 20, true, false),
+            new Trend("k", "n1", "n1/w", "latency_p95", 1, 2, 3, -4, Double.NaN, 0.1, 20, true, false, null),
         };
         assertThat(facts(facts)).containsExactly(facts);
         Reading back = (Reading) facts(usage).get(0);
@@ -180,7 +210,7 @@ class LifeJsonTest {
 
     @Test
     void reasonsSurviveARoundTrip() {
-        List<Because> reasons = List.of(because(), because(new Source("n1", null, NOW, true, 3)));
+        List<Because> reasons = List.of(because(), because(ModelFixtures.source("n1", null, NOW, true, 3)));
         assertThat(JSON.because(JSON.because(reasons))).isEqualTo(reasons);
     }
 

@@ -15,6 +15,7 @@ import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Origin;
 import io.tocsin.model.Percentile;
 import io.tocsin.model.PerformanceAnalysis;
@@ -52,7 +53,7 @@ class RoundTripTest {
         ExternalAlert plain = new ExternalAlert(head, "DiskFull", Severity.WARNING, "full", null, "a:9090", false);
         List<Posting.Sender> senders =
                 List.of(new Posting.Sender("a:9090", true, false), new Posting.Sender("", false, true));
-        ExternalAlert posted = plain.posted(head, false, new Posting(NOW.minusNanos(7), true, senders));
+        ExternalAlert posted = plain.posted(head, false, ModelFixtures.posting(NOW.minusNanos(7), true, senders));
 
         assertThat(STORED.telemetry(STORED.telemetry(posted))).isEqualTo(posted);
         assertThat(TelemetryJson.encode(posted)).isEqualTo(TelemetryJson.encode(plain));

@@ -43,7 +43,7 @@ final class SampleAlerts {
     /** An alert with every optional value. */
     static Alert resolved() {
         Ack ack = new Ack(NOW, "bob", "", null, false);
-        Resolution resolution = new Resolution(NOW.plusSeconds(60), "by hand", "bob", 61.5);
+        Resolution resolution = new Resolution(NOW.plusSeconds(60), "by hand", "bob", 61.5, null);
         return alert("n1", Map.of("a", "1", "b", "2"), symptom(), AlertState.RESOLVED, null, ack, resolution);
     }
 
@@ -89,6 +89,9 @@ final class SampleAlerts {
                 7,
                 fired ? "abc123" : null,
                 fired ? "memory at 86 %" : null,
-                fired ? 86.0 : null);
+                fired ? 86.0 : null,
+                null,
+                null,
+                List.of());
     }
 }

@@ -428,9 +428,9 @@ class LocalCommandsTest {
         cli.run("test", "--rules", rules.toString(), "--case", "dip", "--case", "rise", "--junit", "x.xml", "-v", "-w");
         assertThat(got)
                 .containsExactly(
-                        new ProductServices.TestOptions(List.of(rules), null, List.of(), null, false, false),
+                        new ProductServices.TestOptions(List.of(rules), null, List.of(), null, false, false, null),
                         new ProductServices.TestOptions(
-                                List.of(rules), rules, List.of("dip", "rise"), Path.of("x.xml"), true, true));
+                                List.of(rules), rules, List.of("dip", "rise"), Path.of("x.xml"), true, true, null));
         assertThat(cli.run("test", "no/such").code()).isEqualTo(2);
         assertThat(cli.run("test", "--rules", "no/such", rules.toString()).code())
                 .isEqualTo(2);

@@ -8,8 +8,8 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.FreePorts;
 import io.tocsin.Slow;
 import io.tocsin.membership.HazelcastSettings;
-import io.tocsin.membership.LocalMember;
 import io.tocsin.membership.Membership;
+import io.tocsin.membership.MembershipFixtures;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -106,7 +106,7 @@ class KeyedPortsTest {
         member = new Membership(
                 new HazelcastSettings(
                         true, "ports", "127.0.0.1", Port.HAZELCAST.number, List.of(), null, Port.BUS.number, file),
-                new LocalMember("here", "1", true, Instant::now),
+                MembershipFixtures.localMember("here", "1", true, Instant::now),
                 new VertxOptions(),
                 REGISTRY);
         member.start().await(PATIENCE_MS, TimeUnit.MILLISECONDS);

@@ -107,6 +107,11 @@ public abstract class EndOfSeriesCases {
                         List.of(),
                         List.of("own_ok"),
                         List.of("own_error"),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
                         List.of()));
     }
 

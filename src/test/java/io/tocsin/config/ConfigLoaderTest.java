@@ -161,7 +161,7 @@ class ConfigLoaderTest {
         assertThat(settings.receivers()).extracting("name").containsExactly("log", "slack");
         assertThat(settings.receivers().get(1).wording())
                 .as("a typo costs the title, not the receiver")
-                .isEqualTo(new WordingSettings(null, "{{text}}", ZoneId.of("UTC"), false));
+                .isEqualTo(new WordingSettings(null, "{{text}}", ZoneId.of("UTC"), false, true));
         assertThat(settings.mistakes()).hasSize(14).anyMatch(line -> line.contains(":1:20: http.intake_limit: "));
         assertThat(settings.mistakes().subList(12, 14))
                 .containsExactly(

@@ -176,7 +176,8 @@ final class SiteReadings {
                         added.component(),
                         added.target(),
                         added.every(),
-                        added.timeout());
+                        added.timeout(),
+                        Map.of());
         AtomicInteger checks = new AtomicInteger();
         return RecordedProbe.replay(
                 probe,

@@ -25,7 +25,7 @@ class ConclusionsTest {
     private final RuleSet rules = rules();
     private final RuleSession session = new RuleSession(
             rules,
-            new SessionSettings("c", null, Duration.ofHours(1), Duration.ofHours(24), new SeriesLimit(10)),
+            EvaluateFixtures.sessionSettings("c", null, Duration.ofHours(1), Duration.ofHours(24), new SeriesLimit(10)),
             Set.of(),
             START);
     private int second;

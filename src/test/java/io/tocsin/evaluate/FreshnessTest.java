@@ -17,7 +17,8 @@ class FreshnessTest {
     private final RuleSet rules = rules();
     private final RuleSession session = new RuleSession(
             rules,
-            new SessionSettings("c", null, Duration.ofSeconds(60), Duration.ofHours(24), new SeriesLimit(10)),
+            EvaluateFixtures.sessionSettings(
+                    "c", null, Duration.ofSeconds(60), Duration.ofHours(24), new SeriesLimit(10)),
             Set.of(),
             START);
 

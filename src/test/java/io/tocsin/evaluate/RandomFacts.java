@@ -15,6 +15,7 @@ import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Origin;
 import io.tocsin.model.Percentile;
 import io.tocsin.model.QuorumStatus;
@@ -65,7 +66,7 @@ public final class RandomFacts {
             if (random.nextInt(4) > 0) {
                 boolean silent = random.nextBoolean();
                 boolean heard = !silent && random.nextBoolean();
-                facts.add(new Source(node, null, NOW, silent, random.nextInt(4), Map.of(), heard));
+                facts.add(new Source(node, null, NOW, silent, random.nextInt(4), Map.of(), heard, false, false, null));
             }
             if (cutOff) {
                 Map<String, Object> details = Map.of("observer", "n1", "node_connection", "none");
@@ -186,7 +187,7 @@ public final class RandomFacts {
                                 Map.of());
             default ->
                 random.nextBoolean()
-                        ? new Source(node(), pick("http", "tcp"), NOW, random.nextBoolean(), 0)
+                        ? ModelFixtures.source(node(), pick("http", "tcp"), NOW, random.nextBoolean(), 0)
                         : metric(number);
         };
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class SeriesMapTest {
     private final SeriesMap map = new SeriesMap(
-            new SessionSettings("c", null, Duration.ofMinutes(1), Duration.ofDays(1), new SeriesLimit(10)),
+            EvaluateFixtures.sessionSettings("c", null, Duration.ofMinutes(1), Duration.ofDays(1), new SeriesLimit(10)),
             new ExpiryWheel());
     private final Series first = load("n1");
     private final Series second = load("n2");

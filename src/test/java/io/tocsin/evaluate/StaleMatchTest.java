@@ -40,7 +40,8 @@ class StaleMatchTest {
                 """));
         session = new RuleSession(
                 rules,
-                new SessionSettings("c", null, Duration.ofHours(1), Duration.ofHours(24), new SeriesLimit(2 * SERIES)),
+                EvaluateFixtures.sessionSettings(
+                        "c", null, Duration.ofHours(1), Duration.ofHours(24), new SeriesLimit(2 * SERIES)),
                 Set.of(),
                 START);
     }

@@ -250,7 +250,7 @@ class KeyedMembersTest {
         Path file = own == null ? null : Files.writeString(Files.createTempFile(folder, "key", ".pem"), own.fileText());
         Membership member = new Membership(
                 settings(port, file, others),
-                new LocalMember("m" + port, "1", true, Instant::now),
+                MembershipFixtures.localMember("m" + port, "1", true, Instant::now),
                 new VertxOptions(),
                 new SimpleMeterRegistry());
         started.push(() -> of(member.stop()));

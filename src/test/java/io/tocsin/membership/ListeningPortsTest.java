@@ -25,7 +25,7 @@ class ListeningPortsTest {
         List<String> before = listeningBeyondLoopback();
         Membership member = new Membership(
                 new HazelcastSettings(true, "tocsin", "127.0.0.1", FreePorts.free(), List.of()),
-                new LocalMember("here", "1", true, Instant::now),
+                MembershipFixtures.localMember("here", "1", true, Instant::now),
                 new VertxOptions(),
                 new SimpleMeterRegistry());
         try {

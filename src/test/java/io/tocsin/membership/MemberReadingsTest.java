@@ -190,11 +190,11 @@ class MemberReadingsTest {
     }
 
     private static MemberReadings configured() {
-        return new MemberReadings(new ConfiguredMembers(List.of(A, B), Runnable::run), START);
+        return new MemberReadings(new ConfiguredMembers(List.of(A, B), Runnable::run), START, MembersSeen.all());
     }
 
     private static MemberReadings unconfigured() {
-        return new MemberReadings(new ConfiguredMembers(List.of(), Runnable::run), START);
+        return new MemberReadings(new ConfiguredMembers(List.of(), Runnable::run), START, MembersSeen.all());
     }
 
     @Test
@@ -202,7 +202,7 @@ class MemberReadingsTest {
         // this list has host names; one member found its own in its list, the other one has a list of addresses
         ConfiguredMembers configured = new ConfiguredMembers(
                 List.of("localhost:5701", "localhost:5702", "nowhere.invalid:5703"), Runnable::run);
-        MemberReadings readings = new MemberReadings(configured, START);
+        MemberReadings readings = new MemberReadings(configured, START, MembersSeen.all());
         announce("127.0.0.1:5701", "localhost:5701", MemberState.READY);
         announce("127.0.0.1:5702", "127.0.0.1:5702", MemberState.READY);
         now = START.plus(Duration.ofMinutes(2));

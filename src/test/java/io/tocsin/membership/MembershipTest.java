@@ -290,7 +290,7 @@ class MembershipTest {
     }
 
     private static LocalMember self() {
-        return new LocalMember("here", "1", true, Instant::now);
+        return MembershipFixtures.localMember("here", "1", true, Instant::now);
     }
 
     private Membership at(String host) {

@@ -196,7 +196,7 @@ class RepairingClusterManagerTest {
     private Vertx member(int at) throws TimeoutException {
         Membership one = new Membership(
                 settings(at),
-                new LocalMember("here", "1", true, Instant::now),
+                MembershipFixtures.localMember("here", "1", true, Instant::now),
                 new VertxOptions(),
                 new SimpleMeterRegistry());
         members.add(one);

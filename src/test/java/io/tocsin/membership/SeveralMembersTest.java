@@ -377,7 +377,8 @@ class SeveralMembersTest {
     @Test
     void memberWithOtherRulesVersionAndClockIsReportedAndAdmitted() throws Exception {
         Membership first = ready(member(FreePorts.free(), List.of()));
-        LocalMember odd = new LocalMember("b", "0.9", true, () -> Instant.now().plusSeconds(3600));
+        LocalMember odd = MembershipFixtures.localMember(
+                "b", "0.9", true, () -> Instant.now().plusSeconds(3600));
         Membership second = members(FreePorts.free(), List.of(first.address()), odd);
         of(start(second));
         of(second.announce("other", MemberState.READY));
@@ -567,7 +568,7 @@ class SeveralMembersTest {
     }
 
     private static LocalMember self(String name, boolean shared) {
-        return new LocalMember(name, "1", shared, Instant::now);
+        return MembershipFixtures.localMember(name, "1", shared, Instant::now);
     }
 
     private HazelcastInstance foreign(String member) throws Exception {

@@ -210,12 +210,15 @@ public final class AlertBuilder {
                 revision,
                 ruleHash,
                 firedMessage,
-                firedValue);
+                firedValue,
+                null,
+                null,
+                List.of());
     }
 
     /** It with the tracking data of a first life without notifications. */
     public Life life(Because... because) {
-        return new Life(alert(), new Tracking(1, List.of(), null, Set.of(), Set.of()), List.of(because));
+        return new Life(alert(), ModelFixtures.tracking(1, List.of(), null, Set.of(), Set.of()), List.of(because));
     }
 
     /** The same alert as the one with a number among those of an episode. */
@@ -234,7 +237,9 @@ public final class AlertBuilder {
                 Schedule.NONE,
                 List.of(),
                 Paging.NONE,
-                episode);
+                episode,
+                List.of(),
+                GroupState.NONE);
         return new Life(life.alert(), tracking, life.because());
     }
 }

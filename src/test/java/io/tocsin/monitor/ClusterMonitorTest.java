@@ -4,9 +4,9 @@ import static io.tocsin.monitor.SampleTelemetry.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
@@ -246,7 +246,8 @@ class ClusterMonitorTest extends SharedRulesFixture {
                 0,
                 List.of());
         MonitorSettings oneSeries = new MonitorSettings(
-                new SessionSettings("default", null, MonitorFixture.TTL, Duration.ofHours(24), new SeriesLimit(1)),
+                EvaluateFixtures.sessionSettings(
+                        "default", null, MonitorFixture.TTL, Duration.ofHours(24), new SeriesLimit(1)),
                 Set.of("log"));
         assertThatThrownBy(() -> new ClusterMonitor(rules, oneSeries, damaged, MonitorFixture.at(10)))
                 .isInstanceOf(NullPointerException.class);

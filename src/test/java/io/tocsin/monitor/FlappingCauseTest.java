@@ -10,6 +10,7 @@ import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Metric;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Severity;
@@ -185,7 +186,7 @@ class FlappingCauseTest extends SharedRulesFixture {
     @ParameterizedTest
     @ValueSource(ints = {1040, 1120})
     void prometheusGetsItsExtraMinute(int from) {
-        Posting posting = new Posting(at(from), true, List.of(new Posting.Sender("one", false, false)));
+        Posting posting = ModelFixtures.posting(at(from), true, List.of(new Posting.Sender("one", false, false)));
         IntFunction<List<? extends Telemetry>> repeated = now -> now < from
                 ? List.of()
                 : List.of(new ExternalAlert(

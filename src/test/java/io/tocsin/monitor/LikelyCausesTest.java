@@ -297,7 +297,8 @@ class LikelyCausesTest extends SharedRulesFixture {
                 at(2),
                 null,
                 Duration.ofMinutes(3),
-                true);
+                true,
+                null);
         Life former = new Life(
                 site.alert().in(null).suppressed(guess),
                 site.tracking().withReceivers(Set.of(), Set.of(), Map.of()).with(GroupState.NONE),

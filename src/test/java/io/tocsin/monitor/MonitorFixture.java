@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
@@ -68,7 +69,10 @@ public final class MonitorFixture implements AutoCloseable {
     }
 
     MonitorFixture(RuleSet rules, SeriesLimit limit) {
-        this(rules, new Simulated(), new SessionSettings("default", null, TTL, Duration.ofHours(24), limit));
+        this(
+                rules,
+                new Simulated(),
+                EvaluateFixtures.sessionSettings("default", null, TTL, Duration.ofHours(24), limit));
     }
 
     /** Monitors the cluster {@code default}, in which some nodes come and go. */
@@ -103,7 +107,8 @@ public final class MonitorFixture implements AutoCloseable {
         this(
                 rules,
                 storage,
-                new SessionSettings(cluster, topology, TTL, Duration.ofHours(24), new SeriesLimit(1_000_000)));
+                EvaluateFixtures.sessionSettings(
+                        cluster, topology, TTL, Duration.ofHours(24), new SeriesLimit(1_000_000)));
     }
 
     private MonitorFixture(RuleSet rules, Storage storage, SessionSettings session) {

@@ -13,6 +13,7 @@ import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Metric;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Posting;
@@ -244,7 +245,8 @@ class OneOutageTest extends SharedRulesFixture {
 
     private static ExternalAlert posted(String server, String type, int second, boolean ended) {
         Head head = head("web-1", second, Duration.ofMinutes(4)).labelled(target("web-1"));
-        Posting posting = new Posting(MonitorFixture.at(180), true, List.of(new Posting.Sender(server, false, false)));
+        Posting posting =
+                ModelFixtures.posting(MonitorFixture.at(180), true, List.of(new Posting.Sender(server, false, false)));
         return new ExternalAlert(head, type, Severity.CRITICAL, null, Map.of(), server, ended, posting);
     }
 

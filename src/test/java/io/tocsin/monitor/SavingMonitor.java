@@ -2,9 +2,9 @@ package io.tocsin.monitor;
 
 import static io.tocsin.monitor.MonitorFixture.at;
 
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.evaluate.StateBlocks;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Telemetry;
@@ -23,7 +23,8 @@ final class SavingMonitor implements AutoCloseable {
     static final String CLUSTER = "default";
 
     private final MonitorSettings settings = new MonitorSettings(
-            new SessionSettings(CLUSTER, null, Duration.ofSeconds(60), Duration.ofHours(24), new SeriesLimit(10_000)),
+            EvaluateFixtures.sessionSettings(
+                    CLUSTER, null, Duration.ofSeconds(60), Duration.ofHours(24), new SeriesLimit(10_000)),
             Set.of("log"));
     private final SimulatedStore store = new SimulatedStore();
     private final Map<Integer, byte[]> stored = new HashMap<>();

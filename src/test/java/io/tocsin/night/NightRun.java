@@ -10,8 +10,8 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
-import io.tocsin.model.Posting;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.registry.Step;
@@ -226,7 +226,7 @@ final class NightRun {
     /** Tocsin waits a minute longer for an alert that it knows to be repeated. A scenario file cannot say that. */
     private Telemetry asPosted(Telemetry message) {
         return message instanceof ExternalAlert alert && night.repeatsAlerts()
-                ? alert.posted(alert.head(), alert.ended(), new Posting(null, true, List.of()))
+                ? alert.posted(alert.head(), alert.ended(), ModelFixtures.posting(null, true, List.of()))
                 : message;
     }
 

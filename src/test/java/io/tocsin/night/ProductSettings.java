@@ -1,5 +1,6 @@
 package io.tocsin.night;
 
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.Head;
@@ -169,7 +170,7 @@ final class ProductSettings {
     MonitorSettings monitor() {
         Topology topology =
                 installation.quorum().isEmpty() ? null : new Topology(Head.DEFAULT_CLUSTER, installation.quorum(), 2);
-        SessionSettings session = new SessionSettings(
+        SessionSettings session = EvaluateFixtures.sessionSettings(
                 Head.DEFAULT_CLUSTER, topology, Duration.ofSeconds(60), Duration.ofHours(24), new SeriesLimit(1000));
         return new MonitorSettings(
                 session,

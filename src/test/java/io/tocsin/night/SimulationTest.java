@@ -240,7 +240,7 @@ class SimulationTest {
 
     private int test(CapturedTerminal terminal) throws Exception {
         return TestRun.run(
-                new ProductServices.TestOptions(List.of(folder), RULES, List.of(), null, false, false),
+                new ProductServices.TestOptions(List.of(folder), RULES, List.of(), null, false, false, null),
                 terminal.pipe(),
                 new ProductServices.OutputOptions(false, false, false));
     }

@@ -21,10 +21,10 @@ import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.log.LogSettings;
 import io.tocsin.notify.mail.MailSettings;
-import io.tocsin.notify.pagerduty.PagerDutySettings;
-import io.tocsin.notify.slack.SlackSettings;
+import io.tocsin.notify.pagerduty.PagerDutyFixtures;
+import io.tocsin.notify.slack.SlackFixtures;
 import io.tocsin.notify.template.WordingSettings;
-import io.tocsin.notify.webhook.WebhookSettings;
+import io.tocsin.notify.webhook.WebhookFixtures;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
@@ -116,12 +116,14 @@ class MessageTextsTest {
                         new MailSettings.Address("", "tocsin@example.org"),
                         List.of(new MailSettings.Address("", "ann@example.org")),
                         LINK,
-                        new WordingSettings(null, null, ZoneOffset.UTC, true));
-            case "slack" -> new SlackSettings("team", secret, LINK);
-            case "slack-app" -> new SlackSettings("team", null, LINK, secret, "C0123", "https://slack.example.org/api");
-            case "pagerduty" -> new PagerDutySettings("team", secret, "https://events.example.org/v2/enqueue", LINK);
+                        new WordingSettings(null, null, ZoneOffset.UTC, true, true));
+            case "slack" -> SlackFixtures.slackSettings("team", secret, LINK);
+            case "slack-app" ->
+                SlackFixtures.slackSettings("team", null, LINK, secret, "C0123", "https://slack.example.org/api");
+            case "pagerduty" ->
+                PagerDutyFixtures.pagerDutySettings("team", secret, "https://events.example.org/v2/enqueue", LINK);
             default ->
-                new WebhookSettings(
+                WebhookFixtures.webhookSettings(
                         "team",
                         secret,
                         LINK,

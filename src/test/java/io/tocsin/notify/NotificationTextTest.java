@@ -52,7 +52,8 @@ class NotificationTextTest {
                 NotificationState.PENDING,
                 null,
                 AT,
-                List.of());
+                List.of(),
+                null);
     }
 
     private static Notification fired(Alert alert) {

@@ -11,12 +11,13 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Suppression;
+import io.tocsin.notify.pagerduty.PagerDutyFixtures;
 import io.tocsin.notify.pagerduty.PagerDutySettings;
-import io.tocsin.notify.slack.SlackSettings;
+import io.tocsin.notify.slack.SlackFixtures;
 import io.tocsin.notify.sms.SmsReceiver;
 import io.tocsin.notify.sms.SmsSettings;
 import io.tocsin.notify.template.WordingSettings;
-import io.tocsin.notify.webhook.WebhookSettings;
+import io.tocsin.notify.webhook.WebhookFixtures;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -50,10 +51,10 @@ class ReceiverContractTest {
     static Stream<Kind> builtIn() {
         Secret key = Secret.of("SECRETMARK".repeat(3));
         return Stream.of(
-                kind(url -> new SlackSettings("r", Secret.of(url), null)),
-                kind(url -> new SlackSettings("r", null, null, key, "C0123", open(url))),
-                kind(url -> new PagerDutySettings("r", key, open(url), null)),
-                kind(url -> new WebhookSettings(
+                kind(url -> SlackFixtures.slackSettings("r", Secret.of(url), null)),
+                kind(url -> SlackFixtures.slackSettings("r", null, null, key, "C0123", open(url))),
+                kind(url -> PagerDutyFixtures.pagerDutySettings("r", key, open(url), null)),
+                kind(url -> WebhookFixtures.webhookSettings(
                         "r",
                         Secret.of(url),
                         null,
@@ -79,7 +80,7 @@ class ReceiverContractTest {
     private static DeliveryResult deliver(Vertx vertx, Kind kind, String url, FencingCheck fence) throws Exception {
         Receiver receiver = kind.apply(
                 url,
-                new ReceiverServices(
+                NotifyFixtures.receiverServices(
                         new Connector(vertx),
                         () -> SampleNotifications.T0,
                         fence,

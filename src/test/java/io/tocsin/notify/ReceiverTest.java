@@ -17,15 +17,18 @@ class ReceiverTest {
                 one.alert(),
                 one.receiver(),
                 one.change(),
+                null,
                 one.detail(),
                 first,
                 false,
                 routed,
+                false,
                 one.createdAt(),
                 one.state(),
                 null,
                 one.createdAt(),
-                one.attempts());
+                one.attempts(),
+                null);
         assertThat(Receiver.skipsMessage(planned, "unknown").isPresent()).isEqualTo(skipped);
     }
 }

@@ -133,15 +133,18 @@ public final class SampleNotifications {
                 notification.alert(),
                 notification.receiver(),
                 notification.change(),
+                null,
                 notification.detail(),
                 notification.first(),
                 answered,
                 routed,
+                false,
                 notification.createdAt(),
                 notification.state(),
                 notification.stateDetail(),
                 notification.nextAttemptAt(),
-                List.of(attempts));
+                List.of(attempts),
+                null);
     }
 
     /** This alert for a receiver. */

@@ -19,6 +19,7 @@ import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Origin;
 import io.tocsin.model.Percentile;
 import io.tocsin.model.PerformanceAnalysis;
@@ -26,7 +27,6 @@ import io.tocsin.model.Posting;
 import io.tocsin.model.QuorumStatus;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
@@ -153,7 +153,7 @@ class RecorderTest {
                         free,
                         "a:9090",
                         false,
-                        new Posting(
+                        ModelFixtures.posting(
                                 Instant.EPOCH,
                                 true,
                                 List.of(
@@ -189,7 +189,7 @@ class RecorderTest {
                         7,
                         List.of(),
                         Map.of(new AlertKey("east", "memory_usage", "n1"), 3L),
-                        List.of(new SeenSource("n1", "http", T0, true, 30_000, 0)),
+                        List.of(ModelFixtures.seenSource("n1", "http", T0, true, 30_000, 0)),
                         List.of(),
                         List.of(),
                         List.of(),

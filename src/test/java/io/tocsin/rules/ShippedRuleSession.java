@@ -12,6 +12,7 @@ import io.tocsin.model.Finding;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Origin;
 import io.tocsin.model.Route;
 import io.tocsin.model.Severity;
@@ -89,7 +90,7 @@ final class ShippedRuleSession implements AutoCloseable {
     }
 
     static Source node(String node, boolean silent, int observers) {
-        return new Source(node, null, T0, silent, observers);
+        return ModelFixtures.source(node, null, T0, silent, observers);
     }
 
     static HealthCheck check(String node, String name, CheckResult result) {

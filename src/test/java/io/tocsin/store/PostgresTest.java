@@ -219,7 +219,7 @@ class PostgresTest {
         PostgresSettings server = PostgresServer.database();
         try (CuttableProxy stalled = new CuttableProxy(server.port())) {
             stalled.cut();
-            try (ReadPool reader = new ReadPool(new Postgres(stalled.to(server)))) {
+            try (ReadPool reader = new ReadPool(new Postgres(stalled.to(server)), any -> {})) {
                 stalled.mend();
                 await().untilAsserted(() -> assertThat(reader.<Integer>read(
                                 "reading",
@@ -609,7 +609,7 @@ class PostgresTest {
     @Test
     void readersCannotWrite() {
         try (SqlStore store = open(PostgresServer.database());
-                ReadPool reader = new ReadPool(new Postgres(PostgresServer.database()))) {
+                ReadPool reader = new ReadPool(new Postgres(PostgresServer.database()), any -> {})) {
             assertThat(store.clusters()).isEmpty();
             assertThatThrownBy(() -> reader.read("writing", h -> h.execute("DELETE FROM owner")))
                     .isInstanceOf(StoreException.class)

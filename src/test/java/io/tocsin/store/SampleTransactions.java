@@ -8,6 +8,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Reading;
@@ -16,7 +17,6 @@ import io.tocsin.model.RuleRef;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
-import io.tocsin.model.Tracking;
 import io.tocsin.model.Transition;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,7 +60,7 @@ final class SampleTransactions {
                 .resolution(resolved ? new Resolution(since.plusSeconds(150), "back to normal", null) : null)
                 .revision(revision, since.plusSeconds(revision))
                 .alert();
-        return new Life(alert, new Tracking(life, List.of(), null, Set.of(), Set.of()), List.of());
+        return new Life(alert, ModelFixtures.tracking(life, List.of(), null, Set.of(), Set.of()), List.of());
     }
 
     /** The same alert with rules. */

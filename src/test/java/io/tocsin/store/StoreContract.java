@@ -22,13 +22,16 @@ import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.DebugTrace;
 import io.tocsin.model.Episode;
+import io.tocsin.model.GroupState;
 import io.tocsin.model.Head;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.OutageResponse;
+import io.tocsin.model.Paging;
 import io.tocsin.model.Reading;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Resolution;
@@ -101,7 +104,7 @@ abstract class StoreContract {
         long seen = store.claim("seen").epoch();
         done(store.commit(SampleTransactions.of("over", over, change(life("over", "n1", 1, 1, AlertState.RESOLVED)))));
         done(store.commit(SampleTransactions.of("open", open, change(life("open", "n1", 1, 1, AlertState.FIRING)))));
-        var source = new SeenSource("n1", null, SampleTransactions.T0, false, 60_000, 0);
+        var source = ModelFixtures.seenSource("n1", null, SampleTransactions.T0, false, 60_000, 0);
         done(store.commit(SampleTransactions.sources("seen", seen, List.of(source), List.of())));
         assertThat(store.clusters()).containsExactly("open", "over", "passed", "seen");
         done(store.retire("over", over));
@@ -305,10 +308,12 @@ abstract class StoreContract {
                 Set.of("n1", "n2"),
                 at(second),
                 Set.of(new OutageResponse.Routing(Set.of("web:web,600000,0;"), Set.of("web"), Set.of("oncall"))),
-                List.of(List.of(LabelMatcher.parse("team=~web|shop"), LabelMatcher.parse("env!=\"a b\""))));
+                List.of(List.of(LabelMatcher.parse("team=~web|shop"), LabelMatcher.parse("env!=\"a b\""))),
+                null);
         return new Life(
                 alert,
-                new Tracking(number, List.of(), null, Set.of(), Set.of()).withResponses(List.of(response)),
+                ModelFixtures.tracking(number, List.of(), null, Set.of(), Set.of())
+                        .withResponses(List.of(response)),
                 List.of());
     }
 
@@ -554,9 +559,9 @@ abstract class StoreContract {
     @Test
     void sourcesAreStoredUntilTheyAreDeleted() {
         long epoch = store.claim("main").epoch();
-        var node = new SeenSource("n1", null, T0, false, 15_000, 0);
-        var check = new SeenSource("n1", "ping", T0, false, 30_000, 0);
-        var silent = new SeenSource("n1", null, at(60), true, 15_000, 0);
+        var node = ModelFixtures.seenSource("n1", null, T0, false, 15_000, 0);
+        var check = ModelFixtures.seenSource("n1", "ping", T0, false, 30_000, 0);
+        var silent = ModelFixtures.seenSource("n1", null, at(60), true, 15_000, 0);
         done(store.commit(SampleTransactions.sources("main", epoch, List.of(node, check), List.of())));
         done(store.commit(SampleTransactions.sources("main", epoch, List.of(silent), List.of("n1/ping"))));
         assertThat(store.claim("main").sources()).containsExactly(silent);
@@ -577,7 +582,15 @@ abstract class StoreContract {
                         Set.of(),
                         RecoveryLog.NONE.with(new RecoveryLog.Attempt(
                                 "restart", "restarted", T0, at(5), RecoveryLog.Outcome.DONE, "")),
-                        StateHistory.NONE),
+                        StateHistory.NONE,
+                        Set.of(),
+                        Map.of(),
+                        Schedule.NONE,
+                        List.of(),
+                        Paging.NONE,
+                        null,
+                        List.of(),
+                        GroupState.NONE),
                 List.of());
         Transition begins = new Transition(
                 over.alert().id(), 4, ChangeKind.ROUTED, T0, Cause.DEADLINE, "begins", "restart", List.of());
@@ -598,7 +611,7 @@ abstract class StoreContract {
         done(store.commit(SampleTransactions.sources("main", epoch, List.of(labelled), List.of())));
         var restored = store.claim("main");
         assertThat(restored.sources()).containsExactly(labelled);
-        var plain = new SeenSource("n1", null, T0, false, 15_000, 0);
+        var plain = ModelFixtures.seenSource("n1", null, T0, false, 15_000, 0);
         done(store.commit(SampleTransactions.sources("main", restored.epoch(), List.of(plain), List.of())));
         assertThat(store.claim("main").sources()).containsExactly(plain);
     }
@@ -606,8 +619,8 @@ abstract class StoreContract {
     @Test
     void sourceStaysTransient() {
         long epoch = store.claim("main").epoch();
-        var silent = new SeenSource("n1", null, T0, true, 15_000, 16_383);
-        var reporting = new SeenSource("n2", null, T0, false, 15_000, 1);
+        var silent = ModelFixtures.seenSource("n1", null, T0, true, 15_000, 16_383);
+        var reporting = ModelFixtures.seenSource("n2", null, T0, false, 15_000, 1);
         done(store.commit(SampleTransactions.sources("main", epoch, List.of(silent, reporting), List.of())));
         assertThat(store.claim("main").sources()).containsExactly(silent, reporting);
     }
@@ -639,7 +652,7 @@ abstract class StoreContract {
     void sourcesAreStoredPerCluster() {
         long one = store.claim("one").epoch();
         long two = store.claim("two").epoch();
-        var node = new SeenSource("n1", null, T0, false, 15_000, 0);
+        var node = ModelFixtures.seenSource("n1", null, T0, false, 15_000, 0);
         store.commit(SampleTransactions.sources("one", one, List.of(node), List.of()));
         done(store.commit(SampleTransactions.sources("two", two, List.of(node), List.of())));
         done(store.commit(SampleTransactions.sources("one", one, List.of(), List.of("n1"))));

@@ -16,9 +16,9 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.DebugTrace;
 import io.tocsin.model.Head;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Telemetry;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -243,7 +243,7 @@ class WriteThreadTest {
         long epoch = store.claim("main").epoch();
         long other = store.claim("other").epoch();
         Life firing = life("main", "n1", 1, 1, AlertState.FIRING);
-        var broken = new SeenSource(null, "ping", T0, false, 1, 0);
+        var broken = ModelFixtures.seenSource(null, "ping", T0, false, 1, 0);
         CompletionStage<Void> bad =
                 store.commit(SampleTransactions.sources("other", other, List.of(broken), List.of()));
         done(store.commit(SampleTransactions.of("main", epoch, change(firing))));

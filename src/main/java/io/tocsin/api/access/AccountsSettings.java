@@ -26,12 +26,7 @@ public record AccountsSettings(
     public static final int SHORTEST_KEY = MIN_KEY_LENGTH;
 
     /** Without accounts: every client may make every call. */
-    public static final AccountsSettings NONE = new AccountsSettings(null, null, null, null, SESSION);
-
-    /** Without OpenID Connect. */
-    public AccountsSettings(Path users, Path tokens, Secret sessionKey, Path keyFile, Duration session) {
-        this(users, tokens, sessionKey, keyFile, session, null);
-    }
+    public static final AccountsSettings NONE = new AccountsSettings(null, null, null, null, SESSION, null);
 
     /** Whether requests must be authenticated. */
     public boolean required() {

@@ -18,15 +18,10 @@ import java.util.List;
 public record Identity(
         String name, Role role, Kind kind, String session, Instant until, List<List<LabelMatcher>> matchers) {
     /** Every sender where there are no accounts. */
-    static final Identity ANONYMOUS = new Identity(null, Role.ADMIN, Kind.ANONYMOUS, null, null);
+    static final Identity ANONYMOUS = new Identity(null, Role.ADMIN, Kind.ANONYMOUS, null, null, List.of());
 
     public Identity {
         matchers = List.copyOf(matchers);
-    }
-
-    /** One without matchers. */
-    public Identity(String name, Role role, Kind kind, String session, Instant until) {
-        this(name, role, kind, session, until, List.of());
     }
 
     /** How a request was authenticated. */

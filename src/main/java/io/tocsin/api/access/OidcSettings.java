@@ -61,21 +61,6 @@ public record OidcSettings(
         teams = Collections.unmodifiableMap(sorted);
     }
 
-    /** Without {@link #teams}. */
-    public OidcSettings(
-            String issuer,
-            String clientId,
-            Secret clientSecret,
-            String label,
-            String redirect,
-            List<String> scopes,
-            Path ca,
-            String userClaim,
-            String roleClaim,
-            Map<Role, List<String>> roles) {
-        this(issuer, clientId, clientSecret, label, redirect, scopes, ca, userClaim, roleClaim, roles, Map.of());
-    }
-
     /** Changes with whatever decides who may log in and as what. An earlier release computes it without teams, and so refuses their sessions. */
     String fingerprint() {
         return String.join("\n", issuer, clientId, userClaim, roleClaim, roles.toString())

@@ -14,10 +14,6 @@ record User(String name, Role role, String hash, List<LabelMatcher> matchers) im
         matchers = AccountMatchers.checked(role, matchers);
     }
 
-    User(String name, Role role, String hash) {
-        this(name, role, hash, List.of());
-    }
-
     static User of(String[] line) {
         String[] words = AccountMatchers.before(line);
         if (words.length != 3) {

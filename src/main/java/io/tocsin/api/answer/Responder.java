@@ -31,14 +31,4 @@ public record Responder(
             String name, boolean verified, Answer.Way way, String client, String request, String receiver, String via) {
         this(name, verified, way, client, request, receiver, via, null, null);
     }
-
-    /** An answer that was given at the receiver whose service shows it. */
-    public Responder(String name, boolean verified, Answer.Way way, String client, String request, String receiver) {
-        this(name, verified, way, client, request, receiver, receiver);
-    }
-
-    /** An answer of which all receivers are notified. */
-    public Responder(String name, boolean verified, Answer.Way way, String client, String request) {
-        this(name, verified, way, client, request, null);
-    }
 }

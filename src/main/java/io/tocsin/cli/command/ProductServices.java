@@ -128,12 +128,6 @@ public record ProductServices(
      */
     public record TestOptions(
             List<Path> paths, Path rules, List<String> cases, Path junit, boolean watch, boolean verbose, Path config) {
-        /** With the configuration of the rules. */
-        public TestOptions(
-                List<Path> paths, Path rules, List<String> cases, Path junit, boolean watch, boolean verbose) {
-            this(paths, rules, cases, junit, watch, verbose, null);
-        }
-
         public TestOptions {
             paths = List.copyOf(paths);
             cases = List.copyOf(cases);
@@ -163,10 +157,5 @@ public record ProductServices(
      * @param html the file for an HTML report; null for none
      * @param stuckAfter how long one piece of work may take before its rule counts as stuck
      */
-    public record ReplayOptions(List<Path> files, Path rules, Path against, Path html, Duration stuckAfter) {
-        /** With the default of {@code rules.stuck_after}. */
-        public ReplayOptions(List<Path> files, Path rules, Path against, Path html) {
-            this(files, rules, against, html, Duration.ofSeconds(10));
-        }
-    }
+    public record ReplayOptions(List<Path> files, Path rules, Path against, Path html, Duration stuckAfter) {}
 }

@@ -85,6 +85,8 @@ public record OpenProblem(JsonNode alert, List<JsonNode> consequences) {
                 null,
                 new AlertSummary.Handling(
                         null, kind, kind == null ? leaderId(alert) : Json.text(suppression, "id"), null),
+                null,
+                false,
                 null);
     }
 

@@ -34,18 +34,6 @@ public record Terminal(
         Clock clock,
         InputStream keyboard) {
 
-    /** A terminal that cannot ask. */
-    public Terminal(
-            PrintStream out,
-            PrintStream err,
-            Map<String, String> env,
-            boolean outIsTerminal,
-            boolean errIsTerminal,
-            int width,
-            Clock clock) {
-        this(out, err, env, outIsTerminal, errIsTerminal, width, clock, null);
-    }
-
     /** The terminal of this process; output is always UTF-8. */
     public static Terminal system() {
         OutputStream out = new FileOutputStream(FileDescriptor.out);

@@ -15,9 +15,4 @@ public record AlertmanagerSettings(boolean enabled, Set<String> heartbeats) {
     public AlertmanagerSettings {
         heartbeats = Set.copyOf(heartbeats);
     }
-
-    /** With the heartbeats of {@link #DEFAULT}. */
-    public AlertmanagerSettings(boolean enabled) {
-        this(enabled, DEFAULT.heartbeats);
-    }
 }

@@ -53,8 +53,9 @@ public record ExporterSettings(
     public static final Duration PROOF_EVERY = Duration.ofMinutes(1);
 
     /** No exporter is known. */
-    public static final ExporterSettings NONE =
-            new ExporterSettings(List.of(), List.of(), List.of(), List.of(), List.of());
+    public static final ExporterSettings NONE = new ExporterSettings(
+            List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
+            List.of(), List.of(), List.of(), List.of());
 
     public ExporterSettings {
         counters = List.copyOf(counters);
@@ -70,42 +71,6 @@ public record ExporterSettings(
         ownCluster = List.copyOf(ownCluster);
         gauges = List.copyOf(gauges);
         programs = List.copyOf(programs);
-    }
-
-    /** With no histogram that users wait for, no labels that are known to be an exporter's own, and no programs. */
-    public ExporterSettings(
-            List<String> counters,
-            List<String> drop,
-            List<String> onePerNode,
-            List<String> background,
-            List<Computed> computed,
-            List<String> successSigns,
-            List<String> errorSigns,
-            List<Bucket> buckets) {
-        this(
-                counters,
-                drop,
-                onePerNode,
-                background,
-                computed,
-                successSigns,
-                errorSigns,
-                buckets,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of());
-    }
-
-    /** With no signs of failure but the built-in ones, and no buckets. */
-    public ExporterSettings(
-            List<String> counters,
-            List<String> drop,
-            List<String> onePerNode,
-            List<String> background,
-            List<Computed> computed) {
-        this(counters, drop, onePerNode, background, computed, List.of(), List.of(), List.of());
     }
 
     /** With nothing but programs. */
@@ -205,72 +170,8 @@ public record ExporterSettings(
 
         /** The series of {@link #OF_HOST}. */
         private static final List<Term> HOST = OF_HOST.stream()
-                .map(metric -> new Term(metric, List.of(), false, true))
+                .map(metric -> new Term(metric, List.of(), false, true, Term.Figure.SUM, false))
                 .toList();
-
-        /** Without fixed labels. */
-        public Computed(
-                Type type,
-                String name,
-                Map<String, String> labels,
-                List<List<Term>> used,
-                List<List<Term>> free,
-                List<Term> total,
-                List<Term> totalIf,
-                List<Term> active,
-                List<Term> readOnly,
-                String onePer,
-                List<LabelMatcher> datasets,
-                List<List<LabelMatcher>> except,
-                List<Term> per) {
-            this(
-                    type, name, labels, used, free, total, totalIf, active, readOnly, onePer, datasets, except, per,
-                    Map.of());
-        }
-
-        /** With a value that is not divided. */
-        public Computed(
-                Type type,
-                String name,
-                Map<String, String> labels,
-                List<List<Term>> used,
-                List<List<Term>> free,
-                List<Term> total,
-                List<Term> totalIf,
-                List<Term> active,
-                List<Term> readOnly,
-                String onePer,
-                List<LabelMatcher> datasets,
-                List<List<LabelMatcher>> except) {
-            this(type, name, labels, used, free, total, totalIf, active, readOnly, onePer, datasets, except, List.of());
-        }
-
-        /** With one sum for what is free, a total that is always believed, and no datasets. */
-        public Computed(
-                Type type,
-                String name,
-                Map<String, String> labels,
-                List<List<Term>> used,
-                List<Term> free,
-                List<Term> total,
-                List<Term> active,
-                List<Term> readOnly,
-                String onePer,
-                List<List<LabelMatcher>> except) {
-            this(
-                    type,
-                    name,
-                    labels,
-                    used,
-                    free.isEmpty() ? List.of() : List.of(free),
-                    total,
-                    List.of(),
-                    active,
-                    readOnly,
-                    onePer,
-                    List.of(),
-                    except);
-        }
 
         /** Whether it tells which targets answer. The last terms are then the series of {@link #OF_HOST}. */
         boolean ofTargets() {
@@ -345,11 +246,6 @@ public record ExporterSettings(
                 Figure figure,
                 boolean factor) {
             this(metric, matchers, subtracted, optional, figure, factor, null);
-        }
-
-        /** A sum. */
-        public Term(String metric, List<LabelMatcher> matchers, boolean subtracted, boolean optional) {
-            this(metric, matchers, subtracted, optional, Figure.SUM, false);
         }
 
         /** The metrics and numbers in some terms, as they are written; the same list if it has no operation. */

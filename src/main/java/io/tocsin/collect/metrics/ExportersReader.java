@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -261,7 +262,8 @@ public final class ExportersReader {
                 entry.text("one_per"),
                 disk ? matchers(entry, "datasets", Objects.toString(entry.text("datasets"), "")) : List.of(),
                 except(entry),
-                type == Type.METRIC ? sum(entry, "per") : List.of());
+                type == Type.METRIC ? sum(entry, "per") : List.of(),
+                Map.of());
         String problem = problem(type, name, entry, read.terms());
         if (problem != null) {
             entry.problem(problem);

@@ -42,18 +42,6 @@ public record ProbeSettings(
         labels = Map.copyOf(labels);
     }
 
-    /** Without labels. */
-    public ProbeSettings(
-            String name,
-            String cluster,
-            String node,
-            String component,
-            Target target,
-            Duration every,
-            Duration timeout) {
-        this(name, cluster, node, component, target, every, timeout, Map.of());
-    }
-
     /** What a probe checks. Each kind of probe has a record of its own; an appliance refuses to start with any other target. */
     public interface Target {}
 

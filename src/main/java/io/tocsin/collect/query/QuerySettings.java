@@ -59,33 +59,6 @@ public record QuerySettings(
         harmlessWarnings = List.copyOf(harmlessWarnings);
     }
 
-    /** A query without harmless warnings of its own. */
-    public QuerySettings(
-            String name,
-            Endpoint endpoint,
-            String expr,
-            Duration every,
-            Duration timeout,
-            Duration offset,
-            Map<String, String> labels,
-            Limits limits,
-            boolean allowEmpty) {
-        this(name, endpoint, expr, every, timeout, offset, labels, limits, allowEmpty, List.of());
-    }
-
-    /** A query that is expected to have results. */
-    public QuerySettings(
-            String name,
-            Endpoint endpoint,
-            String expr,
-            Duration every,
-            Duration timeout,
-            Duration offset,
-            Map<String, String> labels,
-            Limits limits) {
-        this(name, endpoint, expr, every, timeout, offset, labels, limits, false);
-    }
-
     /** The URL below which the API is, without a query string. Queries with the same one have one server. */
     String server() {
         String url = endpoint.url().replaceFirst("\\?.*", "");

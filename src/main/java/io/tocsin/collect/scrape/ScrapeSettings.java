@@ -5,7 +5,6 @@ import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.model.NodeSource;
 import io.tocsin.model.Secret;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -91,93 +90,6 @@ public record ScrapeSettings(
         Map<String, Secret> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         all.putAll(headers);
         headers = Collections.unmodifiableMap(all);
-    }
-
-    /** A job that finds its targets in {@link #files}, by {@link #dns} and by {@link #httpSd}. */
-    public ScrapeSettings(
-            String job,
-            List<String> targets,
-            List<String> files,
-            List<String> dns,
-            HttpDiscoverySettings httpSd,
-            Duration every,
-            Duration timeout,
-            String scheme,
-            String path,
-            ClientTlsSettings tls,
-            Map<String, Secret> headers,
-            Map<String, String> labels,
-            boolean honorLabels,
-            List<String> drop,
-            Limits limits,
-            boolean honorTimestamps,
-            ScrapeProtocol fallbackProtocol) {
-        this(
-                job,
-                targets,
-                discovery(files, dns, httpSd),
-                every,
-                timeout,
-                scheme,
-                path,
-                tls,
-                headers,
-                labels,
-                honorLabels,
-                drop,
-                limits,
-                honorTimestamps,
-                fallbackProtocol);
-    }
-
-    /** A job without {@code http_sd} and a fallback protocol, whose time stamps count. */
-    public ScrapeSettings(
-            String job,
-            List<String> targets,
-            List<String> files,
-            List<String> dns,
-            Duration every,
-            Duration timeout,
-            String scheme,
-            String path,
-            ClientTlsSettings tls,
-            Map<String, Secret> headers,
-            Map<String, String> labels,
-            boolean honorLabels,
-            List<String> drop,
-            Limits limits) {
-        this(
-                job,
-                targets,
-                files,
-                dns,
-                HttpDiscoverySettings.NONE,
-                every,
-                timeout,
-                scheme,
-                path,
-                tls,
-                headers,
-                labels,
-                honorLabels,
-                drop,
-                limits,
-                true,
-                null);
-    }
-
-    private static List<Discovery> discovery(List<String> files, List<String> dns, HttpDiscoverySettings httpSd) {
-        List<Discovery> used = new ArrayList<>();
-        if (!files.isEmpty()) {
-            used.add(new Files(files));
-        }
-        if (!dns.isEmpty()) {
-            used.add(new Dns(dns));
-        }
-        if (!httpSd.equals(HttpDiscoverySettings.NONE)) {
-            used.add(httpSd);
-        }
-        return used;
     }
 
     /** Files with targets, as Prometheus' {@code file_sd_configs} reads them; a name may contain {@code *}. */

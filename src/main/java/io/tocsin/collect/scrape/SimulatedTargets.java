@@ -57,7 +57,6 @@ public final class SimulatedTargets {
                 labels.get("job"),
                 List.of(),
                 List.of(),
-                List.of(),
                 every,
                 timeout,
                 "http",
@@ -67,7 +66,9 @@ public final class SimulatedTargets {
                 Map.of(),
                 false,
                 List.of(),
-                ScrapeSettings.Limits.DEFAULT);
+                ScrapeSettings.Limits.DEFAULT,
+                true,
+                null);
         ScrapeTarget target = ScrapeTarget.of(job, labels.get("instance"), labels, mapping, HERE);
         Target added = new Target(job, target, now);
         Target first = firstOfNode.putIfAbsent(List.of(job.job(), target.cluster(), target.node()), added);

@@ -1,5 +1,6 @@
 package io.tocsin.collect.webhook;
 
+import io.tocsin.membership.MemberRefresh;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Secret;
@@ -63,8 +64,8 @@ public final class WebhookAddresses {
                 store,
                 all -> secrets = all.entrySet().stream()
                         .collect(Collectors.toUnmodifiableMap(
-                                Map.Entry::getKey,
-                                one -> Secret.of(new JsonObject(one.getValue()).getString(SECRET)))));
+                                Map.Entry::getKey, one -> Secret.of(new JsonObject(one.getValue()).getString(SECRET)))),
+                MemberRefresh.PATIENCE);
     }
 
     Future<Void> start(TimerClock clock) {

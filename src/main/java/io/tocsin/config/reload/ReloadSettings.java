@@ -10,9 +10,4 @@ import java.nio.file.Path;
  * @param cluster the monitored cluster in which rejected rules raise an alert
  * @param optional whether the folder may be missing, as the shipped rules are in force without it
  */
-record ReloadSettings(Path folder, boolean watch, String cluster, boolean optional) {
-    /** The folder must exist. */
-    public ReloadSettings(Path folder, boolean watch, String cluster) {
-        this(folder, watch, cluster, false);
-    }
-}
+record ReloadSettings(Path folder, boolean watch, String cluster, boolean optional) {}

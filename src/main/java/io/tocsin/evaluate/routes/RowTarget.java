@@ -34,18 +34,6 @@ public record RowTarget(
         escalation = escalation == null ? null : List.copyOf(escalation);
     }
 
-    /** A row of a table. */
-    public RowTarget(
-            String rule,
-            List<String> receivers,
-            Duration groupWait,
-            List<String> groupBy,
-            List<EscalationStep> escalation,
-            Duration delay,
-            boolean heartbeat) {
-        this(rule, receivers, groupWait, groupBy, escalation, delay, heartbeat, false);
-    }
-
     /** The step of a rule, as a row that has nothing else. */
     public static RowTarget of(Escalation.Step step, String rule) {
         List<EscalationStep> steps = List.of(new EscalationStep(step.names(), step.delay(), step.interval()));
@@ -59,7 +47,7 @@ public record RowTarget(
 
     /** The same with {@code never} in place of an empty cell {@code escalate}. */
     RowTarget withoutDefaultEscalation() {
-        return new RowTarget(rule, receivers, groupWait, groupBy, steps(), delay, heartbeat);
+        return new RowTarget(rule, receivers, groupWait, groupBy, steps(), delay, heartbeat, false);
     }
 
     /** The steps that run, depending on whether the sender of the alert is silent. */

@@ -104,7 +104,14 @@ final class RouteRowParser {
                 line.text(),
                 condition,
                 new RowTarget(
-                        name, receivers, single ? Duration.ZERO : groupWait, groupBy, escalation, delay, heartbeat),
+                        name,
+                        receivers,
+                        single ? Duration.ZERO : groupWait,
+                        groupBy,
+                        escalation,
+                        delay,
+                        heartbeat,
+                        false),
                 continues);
     }
 

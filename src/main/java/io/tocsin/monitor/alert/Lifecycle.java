@@ -11,8 +11,10 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Circumstance;
 import io.tocsin.model.Escalation;
 import io.tocsin.model.FlapDetection;
+import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
+import io.tocsin.model.Paging;
 import io.tocsin.model.Reason;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Resolution;
@@ -29,6 +31,7 @@ import io.tocsin.model.WebhookAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -116,12 +119,7 @@ public final class Lifecycle {
      * @param history the changes of earlier alerts of the key
      * @param earlier the resolved alert whose escalation it takes over if it fires now; null if there is none
      */
-    public record Predecessors(long life, long revision, StateHistory history, Life earlier) {
-        /** Without an escalation to take over. */
-        public Predecessors(long life, long revision, StateHistory history) {
-            this(life, revision, history, null);
-        }
-    }
+    public record Predecessors(long life, long revision, StateHistory history, Life earlier) {}
 
     /** Opens an alert for a key that has at least one finding. */
     public Decision open(AlertKey key, Predecessors predecessors, Signal.Findings findings, Instant now) {
@@ -144,7 +142,12 @@ public final class Lifecycle {
                 null,
                 now,
                 predecessors.revision(),
-                ruleHash);
+                ruleHash,
+                null,
+                null,
+                null,
+                null,
+                List.of());
         Tracking tracking = new Tracking(
                 predecessors.life(),
                 state.holds(),
@@ -153,7 +156,15 @@ public final class Lifecycle {
                 Set.of(),
                 Set.of(),
                 RecoveryLog.NONE,
-                predecessors.history());
+                predecessors.history(),
+                Set.of(),
+                Map.of(),
+                Schedule.NONE,
+                List.of(),
+                Paging.NONE,
+                null,
+                List.of(),
+                GroupState.NONE);
         AlertUpdate update = new AlertUpdate(new Life(alert, tracking, state.because()), now, ruleHash);
         if (state.held().isEmpty()) {
             String detail = "fires if it lasts for " + Text.duration(state.shortestHold());

@@ -88,11 +88,6 @@ public sealed interface Signal {
      * @param via as in {@link io.tocsin.model.Ack}
      */
     record Acknowledge(String by, String message, Duration expiresAfter, boolean auto, String via) implements Signal {
-        /** One that came through no known receiver. */
-        public Acknowledge(String by, String message, Duration expiresAfter, boolean auto) {
-            this(by, message, expiresAfter, auto, null);
-        }
-
         /** The acknowledgement, if it is given now. */
         public Ack at(Instant now) {
             return new Ack(now, by, message, expiresAfter == null ? null : now.plus(expiresAfter), auto, via);
@@ -144,11 +139,6 @@ public sealed interface Signal {
      * @param atOnce whether it ends now even if the readings are normal, as a colleague is to be called
      */
     record Withdraw(String by, String message, boolean atOnce) implements Signal {
-        /** One that waits for a problem that is gone to come back. */
-        public Withdraw(String by, String message) {
-            this(by, message, false);
-        }
-
         /** One line for the history and for notifications. */
         public String detail(Ack ack) {
             return withNote(
@@ -198,16 +188,6 @@ public sealed interface Signal {
             implements Signal {
         public Escalate {
             escalations = List.copyOf(escalations);
-        }
-
-        /** One that no person asks for. */
-        public Escalate(List<Escalation> escalations, Instant since, boolean early) {
-            this(escalations, since, early, null);
-        }
-
-        /** One that leaves the schedule as it is. */
-        public Escalate(List<Escalation> escalations, Instant since, boolean early, String by) {
-            this(escalations, since, early, by, null);
         }
 
         /** Why it follows a level, for people. */

@@ -232,7 +232,8 @@ public final class LikelyLinks {
                         now,
                         until,
                         null,
-                        true)
+                        true,
+                        null)
                 : null;
     }
 

@@ -248,7 +248,7 @@ public final class AlertSenders {
                 "",
                 senders.isEmpty(),
                 fact.posting() == null
-                        ? new Posting(null, true, named(senders))
+                        ? new Posting(null, true, named(senders), null, null)
                         : new Posting(
                                 fact.posting().startsAt(),
                                 true,

@@ -45,29 +45,6 @@ public record LaneSettings(
         topologies = Map.copyOf(topologies);
     }
 
-    /** With no other labels for clusters and nodes than {@code cluster} and {@code node}. */
-    public LaneSettings(
-            RuleSet rules,
-            TelemetrySettings telemetry,
-            Duration staleAfter,
-            Map<String, Topology> topologies,
-            Supplier<Recipients> recipients,
-            SeriesLimit seriesLimit,
-            ZoneId zone,
-            Supplier<OutputSettings> outputs) {
-        this(
-                rules,
-                telemetry,
-                staleAfter,
-                topologies,
-                recipients,
-                seriesLimit,
-                zone,
-                outputs,
-                LabelMapping.PLAIN,
-                new ReceiverHold());
-    }
-
     /** The time zone of the rules at present, which a reload may have changed. */
     @Override
     public ZoneId zone() {

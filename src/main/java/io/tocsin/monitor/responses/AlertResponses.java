@@ -148,8 +148,8 @@ public final class AlertResponses {
                             now),
                     now);
         } else if (command instanceof Command.Withdraw withdraw) {
-            Signal.Withdraw signal =
-                    new Signal.Withdraw(CommandTexts.name(withdraw.by()), CommandTexts.message(withdraw.message()));
+            Signal.Withdraw signal = new Signal.Withdraw(
+                    CommandTexts.name(withdraw.by()), CommandTexts.message(withdraw.message()), false);
             AnswerSource source = source(withdraw.by(), null, limits, now);
             return unlessRefused(life, acknowledgements.withdraw(life, signal, withdraw.givenBy(), source, now), now);
         } else if (command instanceof Command.HandsOff off

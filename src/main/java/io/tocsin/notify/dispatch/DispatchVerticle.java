@@ -99,6 +99,7 @@ public final class DispatchVerticle extends VerticleBase {
     /**
      * Dispatches to one receiver.
      *
+     * @param name to which its notifications are addressed: the receiver's name, or another such as its former one
      * @param settings its name and rate
      * @param receiver the receiver; closed when this verticle stops
      * @param outbox the waiting notifications
@@ -107,17 +108,6 @@ public final class DispatchVerticle extends VerticleBase {
      * @param health called on the event loop when the receiver works for the first time or again, fails, or a
      *     notification was given up
      */
-    public DispatchVerticle(
-            ReceiverSettings settings,
-            Receiver receiver,
-            Outbox outbox,
-            Clock clock,
-            MeterRegistry registry,
-            Consumer<ReceiverHealth> health) {
-        this(settings.name(), settings, receiver, outbox, clock, registry, health);
-    }
-
-    /** The same for the notifications that are addressed to another name, such as the former name of the receiver. */
     public DispatchVerticle(
             String name,
             ReceiverSettings settings,

@@ -296,7 +296,10 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
                 revision,
                 "",
                 text,
-                null);
+                null,
+                null,
+                null,
+                List.of());
         return new Notification(
                 alert,
                 settings.name(),

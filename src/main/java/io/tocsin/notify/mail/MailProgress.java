@@ -103,7 +103,7 @@ record MailProgress(Set<String> accepted, Set<String> refused) {
         }
         return open.get(0) instanceof DeliveryResult.Retry first
                 ? new DeliveryResult.Retry(text, first.after(), settled, first.cause())
-                : new DeliveryResult.Retry(text, Optional.empty(), settled);
+                : new DeliveryResult.Retry(text, Optional.empty(), settled, DeliveryResult.Retry.Cause.SERVICE);
     }
 
     /** Whether the result for an address is 450, 451 or 452, as of a mailbox that is full or busy, or of greylisting. */

@@ -30,11 +30,6 @@ public record MailSettings(
         to = List.copyOf(to);
     }
 
-    /** With the built-in wording. */
-    public MailSettings(String name, Server server, Login login, Address from, List<Address> to, String link) {
-        this(name, server, login, from, to, link, WordingSettings.BUILT_IN);
-    }
-
     /** How the connection to the server is protected. */
     public enum Encryption {
         /** Begins unencrypted and must be encrypted before anything is sent; port 587 or 25. */
@@ -62,12 +57,7 @@ public record MailSettings(
      * @param password its password; null with OAuth
      * @param oauth how tokens are got that replace the password; null with a password
      */
-    public record Login(String user, Secret password, OAuthSettings oauth) {
-        /** With a password. */
-        public Login(String user, Secret password) {
-            this(user, password, null);
-        }
-    }
+    public record Login(String user, Secret password, OAuthSettings oauth) {}
 
     /**
      * A mail address.

@@ -1,5 +1,6 @@
 package io.tocsin.notify.mail;
 
+import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ConnectorVertx;
 import io.tocsin.connect.SecretFilter;
@@ -98,7 +99,7 @@ final class MailTransport {
     MailTransport(Connector connector, MailSettings settings, FencingCheck fence, Supplier<Instant> now) {
         this.server = settings.server();
         this.sender = settings.from().mail();
-        this.vertx = new ConnectorVertx(connector, CONNECT);
+        this.vertx = new ConnectorVertx(connector, CONNECT, ClientTlsSettings.DEFAULT);
         this.fence = fence;
         this.login = settings.login();
         this.tokens = login == null || login.oauth() == null ? null : new AccessTokens(settings, connector, now);

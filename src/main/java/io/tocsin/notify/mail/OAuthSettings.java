@@ -18,11 +18,6 @@ import java.util.Base64;
  * @param allowHttp whether the token endpoint may be {@code http://} on another host
  */
 public record OAuthSettings(String tokenUrl, String scope, Grant grant, boolean allowHttp) {
-    /** With {@code http://} on loopback only. */
-    public OAuthSettings(String tokenUrl, String scope, Grant grant) {
-        this(tokenUrl, scope, grant, false);
-    }
-
     /** What is exchanged for an access token. */
     public sealed interface Grant {}
 

@@ -15,9 +15,4 @@ public record PagerDutyAnswerSettings(Secret webhookSecret, Map<String, String> 
     public PagerDutyAnswerSettings {
         accounts = Map.copyOf(accounts);
     }
-
-    /** Without the REST API. */
-    public PagerDutyAnswerSettings(Secret webhookSecret, Map<String, String> accounts) {
-        this(webhookSecret, accounts, null, null);
-    }
 }

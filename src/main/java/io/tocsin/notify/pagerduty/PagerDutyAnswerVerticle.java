@@ -300,6 +300,7 @@ final class PagerDutyAnswerVerticle extends VerticleBase {
                 event.person(),
                 event.name(),
                 account,
+                possible.size() == 1,
                 possible.size() == 1);
     }
 

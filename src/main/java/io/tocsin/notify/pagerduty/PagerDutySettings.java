@@ -28,27 +28,6 @@ public record PagerDutySettings(
         WordingSettings wording,
         boolean allowHttp)
         implements ReceiverSettings {
-    /** With {@code http://} on loopback only. */
-    public PagerDutySettings(
-            String name,
-            Secret routingKey,
-            String url,
-            String link,
-            PagerDutyAnswerSettings answers,
-            WordingSettings wording) {
-        this(name, routingKey, url, link, answers, wording, false);
-    }
-
-    /** With the built-in wording. */
-    public PagerDutySettings(String name, Secret routingKey, String url, String link, PagerDutyAnswerSettings answers) {
-        this(name, routingKey, url, link, answers, WordingSettings.BUILT_IN);
-    }
-
-    /** For incidents that have no effect here. */
-    public PagerDutySettings(String name, Secret routingKey, String url, String link) {
-        this(name, routingKey, url, link, null);
-    }
-
     @Override
     public String type() {
         return PagerDutyKind.NAME;

@@ -296,7 +296,8 @@ public final class NotifyPart implements AppliancePart<NotifySettings> {
                 clock::followedInstant,
                 fence,
                 alertId -> store.outbox().progress(receiver, alertId),
-                answerPaths);
+                answerPaths,
+                () -> new Recipients(Set.of()));
     }
 
     /** For what any member may send, such as a test message. */

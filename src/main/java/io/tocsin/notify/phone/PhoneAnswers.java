@@ -88,7 +88,7 @@ final class PhoneAnswers {
     private Future<JsonObject> carryOut(PhoneSettings.Way way, Answer what, String id) {
         Answer.Way how = way.way() == WayKind.CALL ? PhoneKind.KEY : PhoneKind.REPLY;
         String person = way.person();
-        return answers.carryOut(new ReceiverAnswer(way.name(), how, what, id, person, person, person, true));
+        return answers.carryOut(new ReceiverAnswer(way.name(), how, what, id, person, person, person, true, true));
     }
 
     /** All named alerts have ended. If a problem is back and has no next person, for example, it must not sound as if it were over. */

@@ -22,11 +22,6 @@ import java.util.Set;
  */
 public record PhoneSettings(Account account, String link, int callsPerHour, int smsPerHour, String callbackUrl)
         implements WayServiceSettings {
-    /** With one address for phones and the provider. */
-    public PhoneSettings(Account account, String link, int callsPerHour, int smsPerHour) {
-        this(account, link, callsPerHour, smsPerHour, link);
-    }
-
     /** The settings of a {@link PhoneProvider}. */
     public interface Account {
         /** The base address of its API. */

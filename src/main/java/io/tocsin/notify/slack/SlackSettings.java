@@ -38,55 +38,6 @@ public record SlackSettings(
         mention = Map.copyOf(mention);
     }
 
-    /** With a plain text, and without mentions. */
-    public SlackSettings(
-            String name,
-            Secret url,
-            String link,
-            Secret token,
-            String channel,
-            String api,
-            SlackAnswerSettings answers,
-            WordingSettings wording,
-            boolean allowHttp) {
-        this(name, url, link, token, channel, api, answers, wording, allowHttp, false, Map.of());
-    }
-
-    /** With {@code http://} on loopback only. */
-    public SlackSettings(
-            String name,
-            Secret url,
-            String link,
-            Secret token,
-            String channel,
-            String api,
-            SlackAnswerSettings answers,
-            WordingSettings wording) {
-        this(name, url, link, token, channel, api, answers, wording, false);
-    }
-
-    /** With the built-in wording. */
-    public SlackSettings(
-            String name,
-            Secret url,
-            String link,
-            Secret token,
-            String channel,
-            String api,
-            SlackAnswerSettings answers) {
-        this(name, url, link, token, channel, api, answers, WordingSettings.BUILT_IN);
-    }
-
-    /** For messages without buttons. */
-    public SlackSettings(String name, Secret url, String link, Secret token, String channel, String api) {
-        this(name, url, link, token, channel, api, null);
-    }
-
-    /** For an incoming webhook. */
-    public SlackSettings(String name, Secret url, String link) {
-        this(name, url, link, null, null, null);
-    }
-
     /** An app updates its messages, a webhook cannot. */
     @Override
     public boolean updatesInPlace() {

@@ -54,7 +54,12 @@ public final class SampleAlert {
                 null,
                 at,
                 1,
-                "");
+                "",
+                null,
+                null,
+                null,
+                null,
+                List.of());
     }
 
     /**
@@ -96,7 +101,8 @@ public final class SampleAlert {
                 null,
                 null,
                 null,
-                rich ? new Incident("i", List.of("component_unhealthy n1/db"), 1) : null);
+                rich ? new Incident("i", List.of("component_unhealthy n1/db"), 1) : null,
+                List.of());
         return new Notification(alert, "sample", change, "", true, AT, NotificationState.PENDING, null, AT, List.of());
     }
 }

@@ -19,17 +19,7 @@ import java.util.Map;
  */
 public record WordingSettings(String title, String text, ZoneId zone, boolean jobOutput, boolean sendResolved) {
     /** The built-in title and text. */
-    public static final WordingSettings BUILT_IN = new WordingSettings(null, null);
-
-    /** With messages about ends. */
-    public WordingSettings(String title, String text, ZoneId zone, boolean jobOutput) {
-        this(title, text, zone, jobOutput, true);
-    }
-
-    /** With times in UTC, without the output of jobs. */
-    public WordingSettings(String title, String text) {
-        this(title, text, ZoneOffset.UTC, false);
-    }
+    public static final WordingSettings BUILT_IN = new WordingSettings(null, null, ZoneOffset.UTC, false, true);
 
     /**
      * The mistakes in the templates; the built-in wording would be sent instead.

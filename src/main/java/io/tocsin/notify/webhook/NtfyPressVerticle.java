@@ -141,7 +141,9 @@ final class NtfyPressVerticle extends VerticleBase {
                 .people()
                 .testMessages()
                 .caller(CALL_LIMIT)
-                .sendText(reply.receiver(), new PlainText(PlainText.Purpose.NOTICE, reply.text(), null, reply.title()))
+                .sendText(
+                        reply.receiver(),
+                        new PlainText(PlainText.Purpose.NOTICE, reply.text(), null, reply.title(), null))
                 .onComplete(sent -> {
                     if (sent.failed() || !sent.result().getBoolean("accepted")) {
                         logUnsent(reply);

@@ -37,6 +37,6 @@ public record PushWaySettings(String person, ZoneId zone, WebPushSettings push) 
 
     @Override
     public WordingSettings wording() {
-        return new WordingSettings(null, null, zone, false);
+        return new WordingSettings(null, null, zone, false, true);
     }
 }

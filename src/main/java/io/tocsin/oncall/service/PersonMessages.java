@@ -56,7 +56,7 @@ record PersonMessages(OnCall onCall, DocumentStore documents, TestMessages messa
             return Future.succeededFuture(Optional.empty());
         }
         String first = receivers.get(0);
-        return SendResult.of(messages, first, new PlainText(Purpose.NOTICE, text, number(person, first), title))
+        return SendResult.of(messages, first, new PlainText(Purpose.NOTICE, text, number(person, first), title, null))
                 .compose(result -> result.state() == SendResult.State.FAILED
                         ? tell(person, title, text, receivers.subList(1, receivers.size()))
                         : Future.succeededFuture(Optional.of(first)));

@@ -12,14 +12,9 @@ import java.time.Instant;
  * @param testAt when the test began, which the response to a test page names; null for other texts
  */
 public record PlainText(Purpose purpose, String text, String number, String title, Instant testAt) {
-    /** One that is no test page. */
-    public PlainText(Purpose purpose, String text, String number, String title) {
-        this(purpose, text, number, title, null);
-    }
-
     /** With the usual title. */
     public PlainText(Purpose purpose, String text, String number) {
-        this(purpose, text, number, null);
+        this(purpose, text, number, null, null);
     }
 
     /** Why a text is sent. */

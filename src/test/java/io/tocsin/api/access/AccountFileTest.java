@@ -32,7 +32,7 @@ class AccountFileTest {
         Path file = write("# ours\n\n  ann   responder\t" + HASH + "\n#bob viewer x\n");
 
         assertThat(AccountFile.users(file).read())
-                .containsExactly(java.util.Map.entry("ann", new User("ann", Role.RESPONDER, HASH)));
+                .containsExactly(java.util.Map.entry("ann", new User("ann", Role.RESPONDER, HASH, List.of())));
     }
 
     @ParameterizedTest
@@ -92,7 +92,7 @@ class AccountFileTest {
     @Test
     void newFileIsReadableForItsOwnerOnly() throws Exception {
         Path file = folder.resolve("secrets/users");
-        AccountFile.users(file).add(new User("ann", Role.ADMIN, HASH), "user");
+        AccountFile.users(file).add(new User("ann", Role.ADMIN, HASH, List.of()), "user");
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
@@ -105,7 +105,7 @@ class AccountFileTest {
         Path file = write("# ours\nann viewer " + HASH + "  \n\nbob viewer " + HASH + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
         AccountFile<User> users = AccountFile.users(file);
-        users.add(new User("eve", Role.ADMIN, HASH), "user");
+        users.add(new User("eve", Role.ADMIN, HASH, List.of()), "user");
 
         assertThat(users.remove("bob")).isTrue();
         assertThat(users.remove("bob")).isFalse();
@@ -113,7 +113,7 @@ class AccountFileTest {
                 .isEqualTo(List.of("# ours", "ann viewer " + HASH + "  ", "", "eve admin " + HASH));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-r-----");
-        assertThatThrownBy(() -> users.add(new User("ann", Role.ADMIN, HASH), "user"))
+        assertThatThrownBy(() -> users.add(new User("ann", Role.ADMIN, HASH, List.of()), "user"))
                 .hasMessageContaining("there is a user ann already");
     }
 
@@ -131,7 +131,7 @@ class AccountFileTest {
         assumeTrue(Files.getAttribute(file, "unix:uid").equals(0), "only root may give a file away");
         Files.setAttribute(file, "unix:uid", 4711);
         Files.setAttribute(file, "unix:gid", 4712);
-        AccountFile.users(file).add(new User("eve", Role.ADMIN, HASH), "user");
+        AccountFile.users(file).add(new User("eve", Role.ADMIN, HASH, List.of()), "user");
 
         assertThat(Files.getAttribute(file, "unix:uid")).isEqualTo(4711);
         assertThat(Files.getAttribute(file, "unix:gid")).isEqualTo(4712);
@@ -143,7 +143,7 @@ class AccountFileTest {
         Files.setAttribute(folder, "unix:uid", 4711);
         Files.setAttribute(folder, "unix:gid", 4712);
         Path file = folder.resolve("users");
-        AccountFile.users(file).add(new User("eve", Role.ADMIN, HASH), "user");
+        AccountFile.users(file).add(new User("eve", Role.ADMIN, HASH, List.of()), "user");
 
         assertThat(Files.getAttribute(file, "unix:uid")).isEqualTo(4711);
         assertThat(Files.getAttribute(file, "unix:gid")).isEqualTo(4712);

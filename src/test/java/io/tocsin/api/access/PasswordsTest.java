@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class PasswordsTest {
     private static User withCost(String name, String cost) {
-        return new User(name, Role.VIEWER, "$2y$" + cost + "$" + "a".repeat(53));
+        return new User(name, Role.VIEWER, "$2y$" + cost + "$" + "a".repeat(53), List.of());
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,8 @@ class SessionRevocationTest {
     }
 
     private static Identity session(String id) {
-        return new Identity("ann", Role.VIEWER, Identity.Kind.SESSION, id, NOW.plus(AccountsSettings.SESSION));
+        return new Identity(
+                "ann", Role.VIEWER, Identity.Kind.SESSION, id, NOW.plus(AccountsSettings.SESSION), List.of());
     }
 
     private void logOutElsewhere(Identity session, Instant at) {

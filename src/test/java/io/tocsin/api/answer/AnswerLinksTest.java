@@ -35,7 +35,7 @@ class AnswerLinksTest {
     private AnswerLinks links(String key, Duration valid, Instant now) {
         Secret secret = key == null ? null : Secret.of(key.repeat(32));
         AccountsSettings accounts =
-                new AccountsSettings(null, null, secret, folder.resolve("session.key"), AccountsSettings.SESSION);
+                new AccountsSettings(null, null, secret, folder.resolve("session.key"), AccountsSettings.SESSION, null);
         return new AnswerLinks(
                 SessionKey.of(accounts), valid, () -> now, name -> name.equals("ann-phone") ? "ann" : name);
     }

@@ -34,7 +34,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(VertxExtension.class)
 class AnswersTest {
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
-    private static final Responder ANN = new Responder("ann", true, new Answer.Way("slack", false), "192.0.2.1", "r1");
+    private static final Responder ANN =
+            new Responder("ann", true, new Answer.Way("slack", false), "192.0.2.1", "r1", null, null);
     private static final Alert ALERT = AlertBuilder.of(new AlertKey("main", "memory_usage", "n3"), NOW)
             .id("a-1")
             .labels(Map.of("alertname", "MemoryIsShort"))

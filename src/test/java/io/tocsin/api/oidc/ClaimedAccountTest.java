@@ -28,7 +28,8 @@ class ClaimedAccountTest {
                 null,
                 "preferred_username",
                 roleClaim,
-                roles);
+                roles,
+                Map.of());
     }
 
     /** Claims of Keycloak, Auth0, Entra, Google, and a single value. */

@@ -27,7 +27,8 @@ class BenchCommandsTest {
             false,
             false,
             100,
-            Clock.systemUTC());
+            Clock.systemUTC(),
+            null);
     private final List<Record> plans = new ArrayList<>();
 
     @Test

@@ -6,8 +6,8 @@ import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Tracking;
 import io.tocsin.store.Store;
 import io.tocsin.store.TestStores;
 import io.tocsin.store.Transaction;
@@ -67,7 +67,7 @@ class DiskBaselineTest {
                         .state(AlertState.FIRING)
                         .firedAt(T0)
                         .alert(),
-                new Tracking(1, List.of(), null, Set.of(), Set.of()),
+                ModelFixtures.tracking(1, List.of(), null, Set.of(), Set.of()),
                 List.of());
         return new Transaction.Change(life, List.of(), false);
     }

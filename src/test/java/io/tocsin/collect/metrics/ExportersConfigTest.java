@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.ExporterSettings.Computed;
-import io.tocsin.collect.metrics.ExporterSettings.Term;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigOrigin;
 import io.tocsin.config.ConfigProblem;
@@ -66,17 +65,17 @@ class ExportersConfigTest {
         assertThat(percent.used())
                 .isEqualTo(List.of(
                         List.of(
-                                new Term(
+                                MetricsFixtures.term(
                                         "shop_a",
                                         List.of(
                                                 LabelMatcher.equal("tier", "a,b"),
                                                 new LabelMatcher("kind", "x|y", true, false)),
                                         false,
                                         false),
-                                new Term("shop_b", List.of(), false, true)),
+                                MetricsFixtures.term("shop_b", List.of(), false, true)),
                         List.of(
-                                new Term("shop_c", List.of(), false, false),
-                                new Term("shop_d", List.of(), true, false))));
+                                MetricsFixtures.term("shop_c", List.of(), false, false),
+                                MetricsFixtures.term("shop_d", List.of(), true, false))));
     }
 
     @ParameterizedTest
@@ -213,7 +212,7 @@ class ExportersConfigTest {
         Files.writeString(exporter, "metric: {etcd_member_has_leader: {value: b}}");
         assertThat(load().computed())
                 .map(Computed::used)
-                .containsExactly(List.of(List.of(new Term("b", List.of(), false, false))));
+                .containsExactly(List.of(List.of(MetricsFixtures.term("b", List.of(), false, false))));
     }
 
     @Test

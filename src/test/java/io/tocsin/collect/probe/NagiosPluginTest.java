@@ -140,7 +140,14 @@ class NagiosPluginTest {
             ProbeResult result =
                     probe.check().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
             var settings = new ProbeSettings(
-                    "gate", "main", "n1", "gate", new ProbeSettings.Nagios(words), Duration.ofSeconds(10), timeout);
+                    "gate",
+                    "main",
+                    "n1",
+                    "gate",
+                    new ProbeSettings.Nagios(words),
+                    Duration.ofSeconds(10),
+                    timeout,
+                    Map.of());
             Head head = Head.of("main", "n1", Instant.EPOCH, Duration.ofSeconds(30));
             return NagiosPlugin.telemetry(settings, words, result, 1, head);
         } finally {

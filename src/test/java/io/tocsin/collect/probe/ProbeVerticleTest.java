@@ -163,8 +163,8 @@ class ProbeVerticleTest {
     @Test
     void invalidTargetAffectsItsProbeOnly() {
         ProbeSettings.Target target = new ProbeSettings.Dns("localhost", "elsewhere");
-        ProbeSettings settings =
-                new ProbeSettings("dns", "main", "n1", "names", target, Duration.ofMillis(40), Duration.ofSeconds(1));
+        ProbeSettings settings = new ProbeSettings(
+                "dns", "main", "n1", "names", target, Duration.ofMillis(40), Duration.ofSeconds(1), Map.of());
         var deployed = vertx.deployVerticle(new ProbeVerticle(
                 settings,
                 ProbeKind.of(settings, Kinds.PROBES),
@@ -242,7 +242,8 @@ class ProbeVerticleTest {
                 component,
                 new ProbeSettings.Tcp("localhost", 1),
                 Duration.ofMillis(40),
-                Duration.ofSeconds(1));
+                Duration.ofSeconds(1),
+                Map.of());
     }
 
     private ComponentHealth health(String component) {

@@ -526,7 +526,20 @@ class ScrapeVerticleTest {
                 List.of(job), Kinds.DISCOVERIES, MappingSettings.DEFAULT, mapper, router.collector, connector()));
         await().until(() -> !router.all(Metric.class).isEmpty());
 
-        mapper.replaceExporters(new ExporterSettings(List.of(), List.of("temp"), List.of(), List.of(), List.of()));
+        mapper.replaceExporters(new ExporterSettings(
+                List.of(),
+                List.of("temp"),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of()));
         await().until(() -> {
             List<HealthCheck> scrapes = router.all(HealthCheck.class);
             int batch = router.batches().size() - 1;

@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -80,11 +81,17 @@ class TargetDiscoveryTest {
             Duration every,
             Duration timeout,
             int bodyLimit) {
+        List<ScrapeSettings.Discovery> discovery = new ArrayList<>();
+        if (!files.isEmpty()) {
+            discovery.add(new ScrapeSettings.Files(files));
+        }
+        if (!dns.isEmpty()) {
+            discovery.add(new ScrapeSettings.Dns(dns));
+        }
         return new ScrapeSettings(
                 name,
                 targets,
-                files,
-                dns,
+                discovery,
                 every,
                 timeout,
                 "http",
@@ -94,7 +101,9 @@ class TargetDiscoveryTest {
                 Map.of("rack", "r1"),
                 false,
                 List.of("go_*"),
-                new ScrapeSettings.Limits(bodyLimit, 1000, 64, 256, 4096));
+                new ScrapeSettings.Limits(bodyLimit, 1000, 64, 256, 4096),
+                true,
+                null);
     }
 
     private TargetDiscovery discovery(List<String> targets, List<String> files, List<String> dns, String servers) {

@@ -135,7 +135,8 @@ class ReloadVerticleTest {
         Settings atStart = ConfigLoader.load(
                         configuration, Map.of(), Map.of(), new Overrides(rules, home.resolve("data")))
                 .settings();
-        return new ReloadVerticle(new ReloadSettings(rules, true, "default"), activeRules, atStart, target, services);
+        return new ReloadVerticle(
+                new ReloadSettings(rules, true, "default", false), activeRules, atStart, target, services);
     }
 
     /** Waits, and has the verticle look at its files meanwhile. */

@@ -2,6 +2,7 @@ package io.tocsin.evaluate.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.PutResult;
 import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.RuleSession;
@@ -115,7 +116,7 @@ class AlphaFilterTest {
     }
 
     private static RuleSession session(RuleSet rules) {
-        SessionSettings settings = new SessionSettings(
+        SessionSettings settings = EvaluateFixtures.sessionSettings(
                 "c", null, Duration.ofMinutes(10), Duration.ofHours(24), new SeriesLimit(Integer.MAX_VALUE));
         return new RuleSession(rules, settings, Set.of(), T0);
     }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Release;
 import io.tocsin.Slow;
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.evaluate.engine.RuleCompiler.Result;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
@@ -178,7 +178,8 @@ class IncrementalCompilationTest {
             try (RuleSet edited = before.edited(texts);
                     ClusterSimulator cluster = new ClusterSimulator(edited)) {
                 cluster.open(
-                        new MonitorSettings(new SessionSettings("c", null, hour, hour, new SeriesLimit(10)), Set.of()),
+                        new MonitorSettings(
+                                EvaluateFixtures.sessionSettings("c", null, hour, hour, new SeriesLimit(10)), Set.of()),
                         now);
                 cluster.monitor().put(List.of(new Metric(Head.of("c", "n1", now, hour), "m", 1)), now);
                 cluster.commit();

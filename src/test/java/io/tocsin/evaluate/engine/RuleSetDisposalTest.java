@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Slow;
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import java.lang.ref.WeakReference;
@@ -55,7 +55,7 @@ class RuleSetDisposalTest {
     @Test
     void replacedRulesAreUnloaded() throws Exception {
         RuleSet current = rules(0);
-        var settings = new SessionSettings(
+        var settings = EvaluateFixtures.sessionSettings(
                 "default", null, Duration.ofSeconds(60), Duration.ofHours(24), new SeriesLimit(1000));
         List<WeakReference<ClassLoader>> replaced = new ArrayList<>();
         try (RuleSession session = new RuleSession(current, settings, Set.of(), NOW)) {
@@ -93,7 +93,7 @@ class RuleSetDisposalTest {
         String table =
                 "metric,node,direction,limit,clear,hold,severity,runbook\nm,*,max,%d,,0s,info,https://example.org\n";
         RuleSet former = RuleSet.of(Map.of("a.drl", RULES.formatted(0), "a.csv", table.formatted(200)));
-        var settings = new SessionSettings(
+        var settings = EvaluateFixtures.sessionSettings(
                 "default", null, Duration.ofSeconds(60), Duration.ofHours(24), new SeriesLimit(1000));
         try (RuleSet edited = former.edited(Map.of("a.drl", RULES.formatted(0), "a.csv", table.formatted(50)));
                 RuleSession session = new RuleSession(former, settings, Set.of(), NOW)) {

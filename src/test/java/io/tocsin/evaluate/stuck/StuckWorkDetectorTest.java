@@ -3,6 +3,7 @@ package io.tocsin.evaluate.stuck;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
@@ -165,8 +166,8 @@ class StuckWorkDetectorTest {
 
     @Test
     void onlyCpuTimeSinceTheRulesLastReturnedCounts() throws Exception {
-        SessionSettings settings =
-                new SessionSettings("default", null, Duration.ofMinutes(1), Duration.ofDays(1), new SeriesLimit(10));
+        SessionSettings settings = EvaluateFixtures.sessionSettings(
+                "default", null, Duration.ofMinutes(1), Duration.ofDays(1), new SeriesLimit(10));
         try (RuleSet rules = rules("$m : Metric()", "Finding.of(\"y\", $m).warning(\"y\")");
                 RuleSession session = new RuleSession(rules, settings, Set.of(), MonitorFixture.START)) {
             tracker.begin("default", rules);

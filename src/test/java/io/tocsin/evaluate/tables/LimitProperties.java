@@ -3,11 +3,11 @@ package io.tocsin.evaluate.tables;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Slow;
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
@@ -146,7 +146,7 @@ class LimitProperties {
     private static RuleSession session(RuleSet book) {
         return new RuleSession(
                 book,
-                new SessionSettings(
+                EvaluateFixtures.sessionSettings(
                         "default", null, Duration.ofMinutes(1), Duration.ofHours(24), new SeriesLimit(1_000)),
                 Set.of(),
                 NOW);

@@ -2,11 +2,11 @@ package io.tocsin.evaluate.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Head;
@@ -121,7 +121,7 @@ class LimitTableTest {
     private static RuleSession session(RuleSet book) {
         return new RuleSession(
                 book,
-                new SessionSettings(
+                EvaluateFixtures.sessionSettings(
                         "default", null, Duration.ofMinutes(1), Duration.ofHours(24), new SeriesLimit(1_000)),
                 Set.of(),
                 NOW);

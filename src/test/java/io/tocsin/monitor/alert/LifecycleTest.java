@@ -79,14 +79,16 @@ class LifecycleTest {
 
     private static Signal ack(String lasts) {
         Duration time = lasts == null ? null : io.tocsin.model.Text.duration(lasts);
-        return new Signal.Acknowledge("ann", "on it", time, false);
+        return new Signal.Acknowledge("ann", "on it", time, false, null);
     }
 
     private static Signal escalate(String... to) {
         return new Signal.Escalate(
                 List.of(new Escalation(KEY.id(1), 1, Duration.ofMinutes(5), List.of(to), "not acknowledged")),
                 NOW,
-                false);
+                false,
+                null,
+                null);
     }
 
     static Stream<Arguments> rows() {
@@ -273,7 +275,7 @@ class LifecycleTest {
     void findingFiresAfterItsHold() {
         Decision.Changed fired = (Decision.Changed) LIFECYCLE.open(
                 KEY,
-                new Lifecycle.Predecessors(3, 0, StateHistory.NONE),
+                new Lifecycle.Predecessors(3, 0, StateHistory.NONE, null),
                 reading(List.of(standing("r", WARNING, "0s"))),
                 NOW);
         assertThat(fired.life().alert().state()).isEqualTo(FIRING);
@@ -282,7 +284,7 @@ class LifecycleTest {
         assertThat(fired.life().alert().revision()).isEqualTo(1);
         Decision.Changed waits = (Decision.Changed) LIFECYCLE.open(
                 KEY,
-                new Lifecycle.Predecessors(1, 0, StateHistory.NONE),
+                new Lifecycle.Predecessors(1, 0, StateHistory.NONE, null),
                 reading(List.of(standing("r", WARNING, "30s"))),
                 NOW);
         assertThat(waits.life().alert().state()).isEqualTo(PENDING);
@@ -295,7 +297,7 @@ class LifecycleTest {
     void severityCountsOnlyFindingsWhoseHoldIsOver() {
         var standing = List.of(standing("r", WARNING, "0s"), standing("r2", CRITICAL, "60s"));
         Decision.Changed opened = (Decision.Changed)
-                LIFECYCLE.open(KEY, new Lifecycle.Predecessors(1, 0, StateHistory.NONE), reading(standing), NOW);
+                LIFECYCLE.open(KEY, new Lifecycle.Predecessors(1, 0, StateHistory.NONE, null), reading(standing), NOW);
         assertThat(opened.life().alert().severity()).isEqualTo(WARNING);
         Instant then = NOW.plusSeconds(60);
         assertThat(SampleAlerts.transitions(LIFECYCLE.decide(opened.life(), reading(standing), then.minusMillis(1))))
@@ -308,7 +310,7 @@ class LifecycleTest {
     void holdContinuesWhileTheValueChanges() {
         Decision.Changed opened = (Decision.Changed) LIFECYCLE.open(
                 KEY,
-                new Lifecycle.Predecessors(1, 0, StateHistory.NONE),
+                new Lifecycle.Predecessors(1, 0, StateHistory.NONE, null),
                 reading(List.of(standing("r", WARNING, "30s", "at 86"))),
                 NOW);
         var other = List.of(standing("r", WARNING, "30s", "at 91"));
@@ -323,7 +325,7 @@ class LifecycleTest {
     void everySeverityOfARuleHasItsOwnHold() {
         Decision.Changed opened = (Decision.Changed) LIFECYCLE.open(
                 KEY,
-                new Lifecycle.Predecessors(1, 0, StateHistory.NONE),
+                new Lifecycle.Predecessors(1, 0, StateHistory.NONE, null),
                 reading(List.of(standing("r", WARNING, "30s"))),
                 NOW);
         var worse = List.of(standing("r", CRITICAL, "30s"));
@@ -361,7 +363,7 @@ class LifecycleTest {
                 new Escalation("x", 1, Duration.ZERO, List.of("a", "b"), "first"),
                 new Escalation("x", 1, Duration.ZERO, List.of("b", "c"), "second"));
         Decision.Changed changed =
-                (Decision.Changed) LIFECYCLE.decide(firing(), new Signal.Escalate(orders, NOW, false), NOW);
+                (Decision.Changed) LIFECYCLE.decide(firing(), new Signal.Escalate(orders, NOW, false, null, null), NOW);
         assertThat(changed.transitions().get(0).to()).containsExactly("a", "b", "c");
         assertThat(changed.transitions().get(0).detail()).isEqualTo("first");
         assertThat(changed.life().tracking().escalatedTo()).containsExactlyInAnyOrder("a", "b", "c");

@@ -7,6 +7,7 @@ import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
@@ -48,7 +49,7 @@ public final class SampleAlerts {
                 .ruleHash(RULES_THEN)
                 .alert();
         var holds = List.of(new Tracking.Hold("r", Severity.WARNING, since));
-        return new Life(alert, new Tracking(1, holds, null, Set.of("log"), Set.of()), List.of());
+        return new Life(alert, ModelFixtures.tracking(1, holds, null, Set.of("log"), Set.of()), List.of());
     }
 
     /** An alert that has been pending for some seconds. */
@@ -94,14 +95,16 @@ public final class SampleAlerts {
         var holds = List.of(new Tracking.Hold(rule, severity, since));
         return new Life(
                 life.alert(),
-                new Tracking(t.life(), holds, t.clearSince(), t.heard(), t.escalatedTo()),
+                ModelFixtures.tracking(t.life(), holds, t.clearSince(), t.heard(), t.escalatedTo()),
                 life.because());
     }
 
     public static Life heard(Life life, Set<String> heard, Set<String> escalatedTo) {
         Tracking t = life.tracking();
         return new Life(
-                life.alert(), new Tracking(t.life(), t.holds(), t.clearSince(), heard, escalatedTo), life.because());
+                life.alert(),
+                ModelFixtures.tracking(t.life(), t.holds(), t.clearSince(), heard, escalatedTo),
+                life.because());
     }
 
     static List<Transition> transitions(Decision decision) {

@@ -8,9 +8,9 @@ import io.tocsin.Slow;
 import io.tocsin.cli.CapturedTerminal;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.rules.replay.Replay;
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Telemetry;
@@ -97,7 +97,8 @@ class LaneRecorderTest {
             """;
 
     private static final MonitorSettings SETTINGS = new MonitorSettings(
-            new SessionSettings("east", null, Duration.ofSeconds(60), Duration.ofHours(24), new SeriesLimit(10_000)),
+            EvaluateFixtures.sessionSettings(
+                    "east", null, Duration.ofSeconds(60), Duration.ofHours(24), new SeriesLimit(10_000)),
             RECEIVERS);
 
     @TempDir
@@ -174,7 +175,7 @@ class LaneRecorderTest {
     private JsonArray replay(Path rules, Path... files) throws Exception {
         CapturedTerminal terminal = new CapturedTerminal();
         int code = Replay.run(
-                new ProductServices.ReplayOptions(List.of(files), rules, null, null),
+                new ProductServices.ReplayOptions(List.of(files), rules, null, null, Duration.ofSeconds(10)),
                 terminal.pipe(),
                 new ProductServices.OutputOptions(false, true, false));
         assertThat(code).as(terminal.err()).isZero();

@@ -3,6 +3,7 @@ package io.tocsin.monitor.lane;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
@@ -72,7 +73,8 @@ public final class RecordedCluster implements AutoCloseable {
         }
         lane = new LaneRecorder(0, recorder, store);
         ClusterSnapshot stored = store.claim(NAME);
-        SessionSettings session = new SessionSettings(NAME, topology, ttl, staleAfter, new SeriesLimit(100_000));
+        SessionSettings session =
+                EvaluateFixtures.sessionSettings(NAME, topology, ttl, staleAfter, new SeriesLimit(100_000));
         monitor = new ClusterMonitor(rules, new MonitorSettings(session, RECEIVERS), stored, now);
         lane.opened(monitor, stored, now);
         commit();

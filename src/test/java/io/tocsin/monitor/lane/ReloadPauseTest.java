@@ -3,9 +3,9 @@ package io.tocsin.monitor.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Slow;
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
@@ -130,7 +130,7 @@ class ReloadPauseTest {
     }
 
     private static MonitorSettings settings() {
-        var session = new SessionSettings(
+        var session = EvaluateFixtures.sessionSettings(
                 "default", null, Duration.ofSeconds(60), Duration.ofHours(24), new SeriesLimit(1_000_000));
         return new MonitorSettings(session, Set.of("log", "slack"));
     }

@@ -5,6 +5,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.stuck.WorkTracker;
 import io.tocsin.membership.Ownership;
+import io.tocsin.model.LabelMapping;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.query.ChartLimit;
@@ -36,7 +37,9 @@ final class TestLanes {
                 () -> none,
                 new SeriesLimit(maxSeries),
                 ZoneOffset.UTC,
-                () -> OutputSettings.NONE);
+                () -> OutputSettings.NONE,
+                LabelMapping.PLAIN,
+                new ReceiverHold());
     }
 
     static LaneVerticle.Services services(

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Tracking;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.store.History;
 import io.vertx.core.Future;
@@ -56,7 +56,7 @@ class AlertCatchUpTest {
         Optional<Life> life = Optional.ofNullable(stored)
                 .map(state -> new Life(
                         SampleNotifications.alert("n1", Severity.CRITICAL, state, 2),
-                        new Tracking(1, List.of(), null, Set.of(), Set.of()),
+                        ModelFixtures.tracking(1, List.of(), null, Set.of(), Set.of()),
                         List.of()));
         var owners = new AlertCatchUp.OpenAtOwners(atOwner ? Set.of("a-1") : Set.of(), allAnswer);
         JsonObject reply = new AlertCatchUp(vertx, history(() -> life), ids -> Future.succeededFuture(owners))

@@ -27,12 +27,12 @@ import io.tocsin.model.Life;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Percentile;
 import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.RuleInfo;
-import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Topology;
@@ -367,9 +367,9 @@ class WhyNotAnswerTest {
         for (int i = 0; i < 20_000; i++) {
             facts.add(new HealthCheck(
                     head("n" + i % 3), "check" + i, CheckResult.FAIL, null, Map.of("x", detail), error));
-            facts.add(new Source("n" + i % 3, "check" + i, RandomFacts.NOW, false, 0));
+            facts.add(ModelFixtures.source("n" + i % 3, "check" + i, RandomFacts.NOW, false, 0));
         }
-        facts.add(new Source("n1", null, RandomFacts.NOW, false, 7000));
+        facts.add(ModelFixtures.source("n1", null, RandomFacts.NOW, false, 7000));
         return facts;
     }
 
@@ -456,9 +456,9 @@ class WhyNotAnswerTest {
     private static List<Object> healthy() {
         List<Object> facts = new ArrayList<>();
         facts.add(new Topology("main", List.of("n1", "n2", "n3"), 2));
-        facts.add(new Source("n1", null, RandomFacts.NOW, false, 3));
+        facts.add(ModelFixtures.source("n1", null, RandomFacts.NOW, false, 3));
         for (String check : List.of("http", "tcp", "persistence_check")) {
-            facts.add(new Source("n1", check, RandomFacts.NOW, false, 0));
+            facts.add(ModelFixtures.source("n1", check, RandomFacts.NOW, false, 0));
             facts.add(new HealthCheck(head("n1"), check, CheckResult.PASS, 12.0, Map.of(), null));
         }
         for (ResourceType type : ResourceType.values()) {

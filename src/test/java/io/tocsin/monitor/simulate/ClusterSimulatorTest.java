@@ -3,9 +3,9 @@ package io.tocsin.monitor.simulate;
 import static io.tocsin.monitor.SampleTelemetry.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.monitor.MonitorFixture;
@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 /** A simulated cluster and its restarts; that it restores as a database does is shown by the random histories of monitors. */
 class ClusterSimulatorTest {
     private static final MonitorSettings SETTINGS = new MonitorSettings(
-            new SessionSettings("default", null, Duration.ofMinutes(1), Duration.ofHours(24), new SeriesLimit(10)),
+            EvaluateFixtures.sessionSettings(
+                    "default", null, Duration.ofMinutes(1), Duration.ofHours(24), new SeriesLimit(10)),
             Set.of("log"));
 
     private RuleSet rules;

@@ -28,8 +28,8 @@ import io.tocsin.notify.SampleNotifications;
 import io.tocsin.notify.TestReceivers;
 import io.tocsin.notify.log.LogSettings;
 import io.tocsin.notify.mail.MailSettings;
-import io.tocsin.notify.pagerduty.PagerDutySettings;
-import io.tocsin.notify.slack.SlackSettings;
+import io.tocsin.notify.pagerduty.PagerDutyFixtures;
+import io.tocsin.notify.slack.SlackFixtures;
 import io.tocsin.notify.template.WordingSettings;
 import io.tocsin.notify.webhook.WebhookSettings;
 import io.tocsin.platform.clock.ManualClock;
@@ -75,14 +75,15 @@ class DeliveryTest {
 
     private void deployAll() {
         deploy(new LogSettings("log"));
-        deploy(new SlackSettings("slack", Secret.of(slack.url("SECRETMARKhook")), "http://127.0.0.1:8626"));
-        deploy(new PagerDutySettings(
+        deploy(SlackFixtures.slackSettings("slack", Secret.of(slack.url("SECRETMARKhook")), "http://127.0.0.1:8626"));
+        deploy(PagerDutyFixtures.pagerDutySettings(
                 "pagerduty", Secret.of("SECRETMARK0123456789abcdefabcdef"), pagerDuty.url(), null));
     }
 
     private void deploy(ReceiverSettings settings) {
         Receiver receiver = TestReceivers.of(settings, ReceiverServices.of(new Connector(vertx), clock::instant));
-        var verticle = new DispatchVerticle(settings, receiver, outbox, clock, new SimpleMeterRegistry(), health::add);
+        var verticle = DispatchFixtures.dispatchVerticle(
+                settings, receiver, outbox, clock, new SimpleMeterRegistry(), health::add);
         settings.dailyLimit().ifPresent(limit -> verticle.limitedBy(quotas.computeIfAbsent(limit, DailyQuota::new)));
         vertx.deployVerticle(verticle).toCompletionStage().toCompletableFuture().join();
     }
@@ -221,7 +222,10 @@ class DeliveryTest {
                 Map.of("chat", Secret.of("-4711")),
                 null,
                 WordingSettings.BUILT_IN,
-                new WebhookSettings.LimitSettings(null, perDay));
+                new WebhookSettings.LimitSettings(null, perDay),
+                false,
+                new WebhookSettings.GroupSettings(List.of(), 0, null),
+                new WebhookSettings.ButtonSettings(null, null));
     }
 
     private void fire(String receiver, String node, Severity severity) {
@@ -327,7 +331,8 @@ class DeliveryTest {
                 List.of(
                         new MailSettings.Address("", "ann@example.org"),
                         new MailSettings.Address("", "bob@example.org")),
-                null));
+                null,
+                WordingSettings.BUILT_IN));
         return smtp;
     }
 

@@ -8,6 +8,7 @@ import io.tocsin.connect.Connector;
 import io.tocsin.model.Notification;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.FencingCheck;
+import io.tocsin.notify.NotifyFixtures;
 import io.tocsin.notify.Receiver;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.ReceiverSettings;
@@ -35,7 +36,7 @@ public final class DirectSender implements AutoCloseable {
     public DirectSender(ReceiverSettings settings, Connector connector, Supplier<Instant> now) {
         this.context = connector.vertx().getOrCreateContext();
         this.now = now;
-        ReceiverServices services = new ReceiverServices(
+        ReceiverServices services = NotifyFixtures.receiverServices(
                 connector,
                 now,
                 FencingCheck.ALWAYS,

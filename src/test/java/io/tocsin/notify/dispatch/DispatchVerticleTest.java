@@ -115,7 +115,7 @@ class DispatchVerticleTest {
     private final TestPorts ports = TestPorts.create();
 
     private String deploy(ReceiverSettings settings, Receiver receiver) {
-        return deploy(new DispatchVerticle(settings, receiver, outbox, clock, meters, health::add)
+        return deploy(DispatchFixtures.dispatchVerticle(settings, receiver, outbox, clock, meters, health::add)
                 .figuresFrom(ports.queries));
     }
 
@@ -182,10 +182,10 @@ class DispatchVerticleTest {
     @Test
     void resolveWaitsForATriggerThatIsBeingSentUnderTheFormerName() {
         Promise<DeliveryResult> slow = Promise.promise();
-        DispatchVerticle former = new DispatchVerticle(
+        DispatchVerticle former = DispatchFixtures.dispatchVerticle(
                 new WithIncidents("former"), new Scripted(1, any -> slow.future()), outbox, clock, meters, health::add);
         deploy(former);
-        deploy(new DispatchVerticle(
+        deploy(DispatchFixtures.dispatchVerticle(
                         new WithIncidents("r"), new Scripted(1, always(SENT)), outbox, clock, meters, health::add)
                 .succeeding(() -> List.of(former)));
         addAndWake(SampleNotifications.notification("former", "n1", 1, ChangeKind.FIRED));
@@ -211,7 +211,7 @@ class DispatchVerticleTest {
     void attemptUnderWayEndsAtTheFormerReceiverAndIsNotRepeatedByItsReplacement() {
         var settings = new Named("r", new ReceiverSettings.Rate(1000, Duration.ofSeconds(1)));
         Promise<DeliveryResult> slow = Promise.promise();
-        DispatchVerticle verticle = new DispatchVerticle(
+        DispatchVerticle verticle = DispatchFixtures.dispatchVerticle(
                 settings, new Scripted(1, any -> slow.future()), outbox, clock, meters, health::add);
         deploy(verticle);
         addAndWake(SampleNotifications.notification("r", "n1", 1, ChangeKind.FIRED));
@@ -229,7 +229,7 @@ class DispatchVerticleTest {
     @Test
     void dispatcherOnDemandHasLeaseAndMetersOnlyWhileItIsNeeded() {
         var settings = new Named("ann/sms", new ReceiverSettings.Rate(1000, Duration.ofSeconds(1)));
-        DispatchVerticle verticle = new DispatchVerticle(
+        DispatchVerticle verticle = DispatchFixtures.dispatchVerticle(
                         settings, new Scripted(1, always(SENT)), outbox, clock, meters, health::add)
                 .onDemand();
         deploy(verticle);
@@ -549,7 +549,7 @@ class DispatchVerticleTest {
         }
         var settings = new Named("r", new ReceiverSettings.Rate(1000, Duration.ofSeconds(1)));
         Receiver down = new Scripted(1, always(DeliveryResult.Retry.of("HTTP 502")));
-        deploy(new DispatchVerticle(settings, down, outbox, clock, meters, health::add)
+        deploy(DispatchFixtures.dispatchVerticle(settings, down, outbox, clock, meters, health::add)
                 .contactMethodWhen(() -> true, () -> true));
         await().until(() -> health.size() == 1);
 
@@ -599,7 +599,7 @@ class DispatchVerticleTest {
                 SampleNotifications.notification("r", "n2", 1, ChangeKind.FIRED));
         var settings = new Named("r", new ReceiverSettings.Rate(1000, Duration.ofSeconds(1)));
         Receiver slow = new Scripted(1, n -> open.future());
-        String id = deploy(new DispatchVerticle(settings, slow, outbox, clock, meters, health::add)
+        String id = deploy(DispatchFixtures.dispatchVerticle(settings, slow, outbox, clock, meters, health::add)
                 .waitingFor(Duration.ofMinutes(1)));
         awaitDelivered(1);
         var undeployed = vertx.undeploy(id).toCompletionStage().toCompletableFuture();
@@ -625,7 +625,7 @@ class DispatchVerticleTest {
         outbox.add(SampleNotifications.notification("r", "n1", 1, ChangeKind.FIRED));
         var settings = new Named("r", new ReceiverSettings.Rate(1000, Duration.ofSeconds(1)));
         Receiver silent = new Scripted(1, n -> Promise.<DeliveryResult>promise().future());
-        String id = deploy(new DispatchVerticle(settings, silent, outbox, clock, meters, health::add));
+        String id = deploy(DispatchFixtures.dispatchVerticle(settings, silent, outbox, clock, meters, health::add));
         awaitDelivered(1);
         vertx.undeploy(id).toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
@@ -651,7 +651,8 @@ class DispatchVerticleTest {
     /** One member of several, which owns the receiver when {@link #ownsReceiver} says so. */
     private DispatchVerticle deployTurn(Function<Notification, Future<DeliveryResult>> answer) {
         var settings = new Named("r", new ReceiverSettings.Rate(1000, Duration.ofSeconds(1)));
-        var verticle = new DispatchVerticle(settings, new Scripted(2, answer), outbox, clock, meters, health::add)
+        var verticle = DispatchFixtures.dispatchVerticle(
+                        settings, new Scripted(2, answer), outbox, clock, meters, health::add)
                 .sendingWhen(ownsReceiver::get, true);
         id = vertx.deployVerticle(verticle)
                 .toCompletionStage()

@@ -13,9 +13,11 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Suppression;
 import io.tocsin.notify.FencingCheck;
+import io.tocsin.notify.NotifyFixtures;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.notify.TestReceivers;
+import io.tocsin.notify.slack.SlackFixtures;
 import io.tocsin.notify.slack.SlackSettings;
 import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Vertx;
@@ -43,9 +45,9 @@ class OutageMessagesTest {
     }
 
     private void deploy(SlackSettings settings) {
-        ReceiverServices services = new ReceiverServices(
+        ReceiverServices services = NotifyFixtures.receiverServices(
                 new Connector(vertx), clock::instant, FencingCheck.ALWAYS, id -> outbox.progress("slack", id));
-        vertx.deployVerticle(new DispatchVerticle(
+        vertx.deployVerticle(DispatchFixtures.dispatchVerticle(
                         settings,
                         TestReceivers.of(settings, services),
                         outbox,
@@ -56,11 +58,11 @@ class OutageMessagesTest {
     }
 
     private void deployWebhook() {
-        deploy(new SlackSettings("slack", Secret.of(slack.url()), null));
+        deploy(SlackFixtures.slackSettings("slack", Secret.of(slack.url()), null));
     }
 
     private void deployApp() {
-        deploy(new SlackSettings("slack", null, null, Secret.of("xoxb-fake"), "C0123", slack.api()));
+        deploy(SlackFixtures.slackSettings("slack", null, null, Secret.of("xoxb-fake"), "C0123", slack.api()));
     }
 
     private void send(Notification notification) {

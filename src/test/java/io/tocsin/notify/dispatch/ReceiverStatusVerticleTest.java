@@ -35,7 +35,7 @@ class ReceiverStatusVerticleTest {
     }
 
     private DispatchVerticle dispatcher(String name, Receiver receiver) {
-        return new DispatchVerticle(
+        return DispatchFixtures.dispatchVerticle(
                 new LogSettings(name), receiver, outbox, clock, new SimpleMeterRegistry(), health -> {});
     }
 

@@ -13,6 +13,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Reason;
@@ -22,7 +23,7 @@ import io.tocsin.model.Tracking;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.notify.TestReceivers;
-import io.tocsin.notify.slack.SlackSettings;
+import io.tocsin.notify.slack.SlackFixtures;
 import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.store.PostgresServer;
 import io.tocsin.store.SqlStore;
@@ -94,8 +95,8 @@ class StormTest {
     }
 
     private void deploy() {
-        var to = new SlackSettings("slack", Secret.of(slack.url()), "http://127.0.0.1:8626");
-        var verticle = new DispatchVerticle(
+        var to = SlackFixtures.slackSettings("slack", Secret.of(slack.url()), "http://127.0.0.1:8626");
+        var verticle = DispatchFixtures.dispatchVerticle(
                 to,
                 TestReceivers.of(to, ReceiverServices.of(new Connector(vertx), clock::instant)),
                 store.outbox(),
@@ -365,7 +366,7 @@ class StormTest {
                         ChangeKind.FIRED,
                         clock.instant()))
                 .toList();
-        Tracking tracking = new Tracking(1, List.of(), null, Set.of("slack"), Set.of());
+        Tracking tracking = ModelFixtures.tracking(1, List.of(), null, Set.of("slack"), Set.of());
         List<Transaction.Change> changes = notifications.stream()
                 .map(one -> new Transaction.Change(new Life(one.alert(), tracking, List.of()), List.of(), false))
                 .toList();
@@ -526,7 +527,7 @@ class StormTest {
     }
 
     private void store(Alert alert, Notification... notifications) {
-        Life life = new Life(alert, new Tracking(1, List.of(), null, Set.of("slack"), Set.of()), List.of());
+        Life life = new Life(alert, ModelFixtures.tracking(1, List.of(), null, Set.of("slack"), Set.of()), List.of());
         Transaction.Change change = new Transaction.Change(life, List.of(), false);
         store.commit(new Transaction(
                         "default",

@@ -19,9 +19,9 @@ import io.tocsin.notify.SampleNotifications;
 import io.tocsin.notify.TestReceivers;
 import io.tocsin.notify.log.LogSettings;
 import io.tocsin.notify.mail.MailSettings;
-import io.tocsin.notify.pagerduty.PagerDutySettings;
+import io.tocsin.notify.pagerduty.PagerDutyFixtures;
 import io.tocsin.notify.template.WordingSettings;
-import io.tocsin.notify.webhook.WebhookSettings;
+import io.tocsin.notify.webhook.WebhookFixtures;
 import io.tocsin.oncall.service.PlainText;
 import io.tocsin.platform.call.TestPorts;
 import io.vertx.core.Vertx;
@@ -59,12 +59,13 @@ class TestMessageVerticleTest {
                 null,
                 new MailSettings.Address("", "tocsin@example.org"),
                 List.of(new MailSettings.Address("", "ann@example.org")),
-                "https://tocsin.example.org");
+                "https://tocsin.example.org",
+                WordingSettings.BUILT_IN);
         List<ReceiverSettings> receivers = List.of(
                 new LogSettings("log"),
                 mail,
-                new PagerDutySettings("pages", Secret.of(KEY), pagerDuty.url(), null),
-                new WebhookSettings(
+                PagerDutyFixtures.pagerDutySettings("pages", Secret.of(KEY), pagerDuty.url(), null),
+                WebhookFixtures.webhookSettings(
                         "chat",
                         Secret.of(chat.url()),
                         null,

@@ -55,7 +55,7 @@ class LogReceiverTest {
                 .endsWith("escalated: memory at 96 % · 96 (max 85) · when it fired: memory at 89 %");
         Alert over = AlertBuilder.like(alert)
                 .state(AlertState.RESOLVED)
-                .resolution(new Resolution(SampleNotifications.T0, "back to normal for 15s", null, 61.0))
+                .resolution(new Resolution(SampleNotifications.T0, "back to normal for 15s", null, 61.0, null))
                 .alert();
         assertThat(logged(SampleNotifications.notification("log", over, ChangeKind.RESOLVED))
                         .getFormattedMessage())

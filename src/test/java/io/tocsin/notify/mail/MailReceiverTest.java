@@ -11,6 +11,7 @@ import io.tocsin.model.Secret;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.FencingCheck;
+import io.tocsin.notify.NotifyFixtures;
 import io.tocsin.notify.ReceiverHealth;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
@@ -18,6 +19,7 @@ import io.tocsin.notify.mail.MailSettings.Address;
 import io.tocsin.notify.mail.MailSettings.Encryption;
 import io.tocsin.notify.mail.MailSettings.Login;
 import io.tocsin.notify.mail.MailSettings.Server;
+import io.tocsin.notify.template.WordingSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -55,7 +57,8 @@ class MailReceiverTest {
                 login,
                 new Address("", "tocsin@example.org"),
                 Arrays.stream(to).map(one -> new Address("", one)).toList(),
-                null);
+                null,
+                WordingSettings.BUILT_IN);
     }
 
     private static Server plain(int port) {
@@ -63,7 +66,7 @@ class MailReceiverTest {
     }
 
     private ReceiverServices services(FencingCheck fence) {
-        return new ReceiverServices(
+        return NotifyFixtures.receiverServices(
                 new Connector(vertx),
                 () -> SampleNotifications.T0,
                 fence,
@@ -245,7 +248,7 @@ class MailReceiverTest {
     @Test
     void passwordIsSentEncryptedOnlyAndToTheRightServer(@TempDir Path folder) throws Exception {
         TestCertificate certificate = TestCertificate.make(folder, "mail");
-        Login login = new Login("tocsin", Secret.of("SECRETMARK"));
+        Login login = new Login("tocsin", Secret.of("SECRETMARK"), null);
         for (boolean fromTheStart : new boolean[] {true, false}) {
             FakeSmtp server = FakeSmtp.start(vertx, certificate, fromTheStart).offer("AUTH PLAIN");
             Encryption encryption = fromTheStart ? Encryption.TLS : Encryption.STARTTLS;
@@ -272,7 +275,7 @@ class MailReceiverTest {
     @Test
     void wrongAccountIsExplained() throws Exception {
         FakeSmtp server = FakeSmtp.start(vertx);
-        Login login = new Login("tocsin", Secret.of("SECRETMARK"));
+        Login login = new Login("tocsin", Secret.of("SECRETMARK"), null);
         MailSettings settings = settings(plain(server.port()), login, "ann@example.org");
         assertThat(deliver(settings, FIRED))
                 .isEqualTo(new DeliveryResult.GiveUp(

@@ -17,12 +17,14 @@ import io.tocsin.model.Severity;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.FencingCheck;
+import io.tocsin.notify.NotifyFixtures;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.notify.mail.MailSettings.Address;
 import io.tocsin.notify.mail.MailSettings.Encryption;
 import io.tocsin.notify.mail.MailSettings.Login;
 import io.tocsin.notify.mail.MailSettings.Server;
+import io.tocsin.notify.template.TemplateFixtures;
 import io.tocsin.notify.template.WordingSettings;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -59,10 +61,11 @@ class MailServerTest {
                 new MailSettings(
                         "mail",
                         new Server("127.0.0.1", server.getSmtp().getPort(), Encryption.NONE, null),
-                        new Login("tocsin", Secret.of("secret")),
+                        new Login("tocsin", Secret.of("secret"), null),
                         new Address("Tocsin, \"prod\" ⚠", "tocsin@example.org"),
                         List.of(new Address("Ann, on call", "ann@example.org"), new Address("", "bob@example.org")),
-                        "http://127.0.0.1:8626"),
+                        "http://127.0.0.1:8626",
+                        WordingSettings.BUILT_IN),
                 ReceiverServices.of(new Connector(vertx), () -> SampleNotifications.T0));
     }
 
@@ -142,10 +145,10 @@ class MailServerTest {
                 new Address("", "tocsin@example.org"),
                 List.of(new Address("", "ann@example.org")),
                 null,
-                new WordingSettings("{{emoji}} {{change}}: {{node}}", "{{message}}\nCall 1234"));
+                TemplateFixtures.wordingSettings("{{emoji}} {{change}}: {{node}}", "{{message}}\nCall 1234"));
         receiver = new MailReceiver(
                 settings,
-                new ReceiverServices(
+                NotifyFixtures.receiverServices(
                         new Connector(vertx),
                         () -> SampleNotifications.T0,
                         FencingCheck.ALWAYS,

@@ -19,6 +19,7 @@ import io.tocsin.notify.FakeAnswers;
 import io.tocsin.notify.FencingCheck;
 import io.tocsin.notify.LogCapture;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.notify.template.WordingSettings;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.platform.clock.ManualClock;
@@ -103,7 +104,9 @@ class PagerDutyAnswerVerticleTest {
                 pagerDuty.url(),
                 "https://tocsin.example.org",
                 new PagerDutyAnswerSettings(
-                        secret, Map.of("PABC123", "ann"), apiKey == null ? null : Secret.of(apiKey), pagerDuty.api()));
+                        secret, Map.of("PABC123", "ann"), apiKey == null ? null : Secret.of(apiKey), pagerDuty.api()),
+                WordingSettings.BUILT_IN,
+                false);
     }
 
     /** Opens an incident at PagerDuty by an alert whose id is not the key, as in a group. */

@@ -17,6 +17,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.FencingCheck;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.notify.template.WordingSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -49,7 +50,8 @@ class PagerDutyReceiverTest {
     private PagerDutyReceiver receiver(Vertx vertx) {
         return new PagerDutyReceiver(
                 new Connector(vertx),
-                new PagerDutySettings("pagerduty", Secret.of(KEY), pagerDuty.url(), "http://127.0.0.1:8626/"),
+                PagerDutyFixtures.pagerDutySettings(
+                        "pagerduty", Secret.of(KEY), pagerDuty.url(), "http://127.0.0.1:8626/"),
                 () -> SampleNotifications.T0,
                 FencingCheck.ALWAYS);
     }
@@ -150,7 +152,9 @@ class PagerDutyReceiverTest {
                         Secret.of(KEY),
                         pagerDuty.url(),
                         null,
-                        new PagerDutyAnswerSettings(Secret.of("webhook"), Map.of())),
+                        new PagerDutyAnswerSettings(Secret.of("webhook"), Map.of(), null, null),
+                        WordingSettings.BUILT_IN,
+                        false),
                 () -> SampleNotifications.T0,
                 FencingCheck.ALWAYS);
         deliver(2, ChangeKind.ESCALATED);

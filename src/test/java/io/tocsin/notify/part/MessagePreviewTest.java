@@ -18,8 +18,9 @@ import io.tocsin.notify.phone.PhoneSettings;
 import io.tocsin.notify.phone.twilio.TwilioSettings;
 import io.tocsin.notify.slack.SlackSettings;
 import io.tocsin.notify.template.SampleAlert;
+import io.tocsin.notify.template.TemplateFixtures;
 import io.tocsin.notify.template.WordingSettings;
-import io.tocsin.notify.webhook.WebhookSettings;
+import io.tocsin.notify.webhook.WebhookFixtures;
 import io.tocsin.notify.webpush.WebPushSettings;
 import io.vertx.core.json.JsonObject;
 import java.time.ZoneOffset;
@@ -35,7 +36,7 @@ class MessagePreviewTest {
         return new MailSettings(
                 "mail",
                 new MailSettings.Server("127.0.0.1", 1, MailSettings.Encryption.NONE, null),
-                new MailSettings.Login("ann", Secret.of("SECRETMARK")),
+                new MailSettings.Login("ann", Secret.of("SECRETMARK"), null),
                 new MailSettings.Address("", "tocsin@example.org"),
                 List.of(new MailSettings.Address("", "ann@example.org")),
                 link,
@@ -46,11 +47,23 @@ class MessagePreviewTest {
         return List.of(
                 new LogSettings("log"),
                 mail(null, wording),
-                new SlackSettings("slack", Secret.of(ADDRESS), null, null, null, null, null, wording),
                 new SlackSettings(
-                        "app", null, null, Secret.of("SECRETMARK"), "C0123", "http://127.0.0.1:1", null, wording),
-                new PagerDutySettings("pagerduty", Secret.of("SECRETMARK".repeat(3)), ADDRESS, null, null, wording),
-                new WebhookSettings(
+                        "slack", Secret.of(ADDRESS), null, null, null, null, null, wording, false, false, Map.of()),
+                new SlackSettings(
+                        "app",
+                        null,
+                        null,
+                        Secret.of("SECRETMARK"),
+                        "C0123",
+                        "http://127.0.0.1:1",
+                        null,
+                        wording,
+                        false,
+                        false,
+                        Map.of()),
+                new PagerDutySettings(
+                        "pagerduty", Secret.of("SECRETMARK".repeat(3)), ADDRESS, null, null, wording, false),
+                WebhookFixtures.webhookSettings(
                         "ntfy",
                         Secret.of(ADDRESS),
                         null,
@@ -75,9 +88,17 @@ class MessagePreviewTest {
     @Test
     void contactMethodsArePreviewedWithoutAStore() {
         var account = new TwilioSettings(
-                FakeTwilio.ACCOUNT, Secret.of(FakeTwilio.TOKEN), FakeTwilio.FROM, "https://api.twilio.com");
+                FakeTwilio.ACCOUNT,
+                Secret.of(FakeTwilio.TOKEN),
+                FakeTwilio.FROM,
+                "https://api.twilio.com",
+                null,
+                null,
+                null,
+                null);
         List<WayServiceSettings> services = List.of(
-                new PhoneSettings(account, "https://tocsin.example.org", 6, 20), new WebPushSettings(null, List.of()));
+                new PhoneSettings(account, "https://tocsin.example.org", 6, 20, "https://tocsin.example.org"),
+                new WebPushSettings(null, List.of()));
         List<ReceiverSettings> ways = List.copyOf(WayServiceSettings.settings(services, "ann", ZoneOffset.UTC));
 
         Map<String, String> messages = MessagePreview.of(Kinds.RECEIVERS, ways, null, SampleNotifications.T0);
@@ -92,7 +113,7 @@ class MessagePreviewTest {
     @Test
     void everyReceiverUsesTheWordingOfTheConfiguration() {
         Map<String, String> messages =
-                preview(new WordingSettings("{{type}}: {{node}} <b>", "{{message}}!\nCall 1234"));
+                preview(TemplateFixtures.wordingSettings("{{type}}: {{node}} <b>", "{{message}}!\nCall 1234"));
         assertThat(messages.get("mail")).startsWith("Subject: memory_usage: n1 <b>\n\n🚨 memory_usage: n1 <b>\n\n");
         assertThat(messages.get("ntfy"))
                 .contains("Title: memory_usage: n1 <b>\n")
@@ -110,7 +131,8 @@ class MessagePreviewTest {
     void builtInWordingIsSentInPlaceOfATemplateWithAMistake() {
         Map<String, String> builtIn = preview(WordingSettings.BUILT_IN);
         assertThat(builtIn.get("slack")).startsWith("🚨 n1: memory at 96 %\nValue: 96 % (max 85 %)\n");
-        assertThat(preview(new WordingSettings("{{#link}}", "{{/x}}"))).isEqualTo(builtIn);
+        assertThat(preview(TemplateFixtures.wordingSettings("{{#link}}", "{{/x}}")))
+                .isEqualTo(builtIn);
     }
 
     /** The link opens a page with buttons: a reader who stops there has acknowledged nothing. */

@@ -36,7 +36,7 @@ import io.tocsin.notify.ReceiverAnswer;
 import io.tocsin.notify.ReceiverHealth;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
-import io.tocsin.notify.dispatch.DispatchVerticle;
+import io.tocsin.notify.dispatch.DispatchFixtures;
 import io.tocsin.notify.phone.twilio.TwilioSettings;
 import io.tocsin.oncall.service.PlainText;
 import io.tocsin.oncall.service.Ways;
@@ -133,9 +133,16 @@ final class PhoneFixture implements AutoCloseable {
     }
 
     PhoneFixture start(String link, int perHour) {
-        var account =
-                new TwilioSettings(FakeTwilio.ACCOUNT, Secret.of(FakeTwilio.TOKEN), FakeTwilio.FROM, twilio.address());
-        return start(new PhoneSettings(account, link, perHour, perHour));
+        var account = new TwilioSettings(
+                FakeTwilio.ACCOUNT,
+                Secret.of(FakeTwilio.TOKEN),
+                FakeTwilio.FROM,
+                twilio.address(),
+                null,
+                null,
+                null,
+                null);
+        return start(new PhoneSettings(account, link, perHour, perHour, link));
     }
 
     PhoneFixture start(PhoneSettings phone) {
@@ -158,7 +165,7 @@ final class PhoneFixture implements AutoCloseable {
     }
 
     private void dispatch() {
-        dispatching = vertx.deployVerticle(new DispatchVerticle(
+        dispatching = vertx.deployVerticle(DispatchFixtures.dispatchVerticle(
                         settings,
                         new PhoneReceiver(settings, services(), logs(), new People()),
                         store.outbox(),

@@ -13,9 +13,10 @@ import io.tocsin.notify.Answer;
 import io.tocsin.notify.Eventually;
 import io.tocsin.notify.FakeAnswers;
 import io.tocsin.notify.FencingCheck;
+import io.tocsin.notify.NotifyFixtures;
 import io.tocsin.notify.ReceiverAnswer;
-import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.notify.template.WordingSettings;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Vertx;
@@ -52,11 +53,15 @@ class SlackAnswerVerticleTest {
                 "C0123",
                 slack.api(),
                 new SlackAnswerSettings(
-                        Secret.of(SignedRequest.SECRET), Secret.of("xapp-fake"), Map.of("U012ABC", "ann")));
+                        Secret.of(SignedRequest.SECRET), Secret.of("xapp-fake"), Map.of("U012ABC", "ann")),
+                WordingSettings.BUILT_IN,
+                false,
+                false,
+                Map.of());
         Connector connector = new Connector(vertx);
         receiver = new SlackAppReceiver(
                 settings,
-                new ReceiverServices(
+                NotifyFixtures.receiverServices(
                         connector,
                         () -> SampleNotifications.T0,
                         FencingCheck.ALWAYS,

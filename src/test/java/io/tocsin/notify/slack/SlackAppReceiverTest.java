@@ -11,8 +11,9 @@ import io.tocsin.model.Secret;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.FencingCheck;
-import io.tocsin.notify.ReceiverServices;
+import io.tocsin.notify.NotifyFixtures;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.notify.template.TemplateFixtures;
 import io.tocsin.notify.template.WordingSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -51,8 +52,9 @@ class SlackAppReceiverTest {
 
     private SlackAppReceiver receiver(Vertx vertx, String token, String channel) {
         return new SlackAppReceiver(
-                new SlackSettings("slack", null, "http://127.0.0.1:8626", Secret.of(token), channel, slack.api()),
-                new ReceiverServices(
+                SlackFixtures.slackSettings(
+                        "slack", null, "http://127.0.0.1:8626", Secret.of(token), channel, slack.api()),
+                NotifyFixtures.receiverServices(
                         new Connector(vertx),
                         () -> SampleNotifications.T0,
                         FencingCheck.ALWAYS,
@@ -97,10 +99,11 @@ class SlackAppReceiverTest {
 
     @Test
     void plainTextInCyrillicFitsAnUpdate() {
-        WordingSettings cyrillic = new WordingSettings(null, "Диск заполнен. ".repeat(200));
+        WordingSettings cyrillic = TemplateFixtures.wordingSettings(null, "Диск заполнен. ".repeat(200));
         JsonObject message = SlackMessage.fallback(
                 SampleNotifications.notification("slack", "n1", 2, ChangeKind.ESCALATED),
-                SlackMessage.wording(new SlackSettings("slack", null, null, null, null, null, null, cyrillic)));
+                SlackMessage.wording(new SlackSettings(
+                        "slack", null, null, null, null, null, null, cyrillic, false, false, Map.of())));
 
         assertThat(message.getString("text")).endsWith("…");
         assertThat(message.getString("text").getBytes(StandardCharsets.UTF_8)).hasSizeBetween(2_500, 4_000);

@@ -15,8 +15,8 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.FencingCheck;
+import io.tocsin.notify.NotifyFixtures;
 import io.tocsin.notify.Receiver;
-import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.oncall.OnCall;
 import io.vertx.core.Future;
@@ -76,7 +76,7 @@ class SlackMentionsTest {
         return new SlackKind()
                 .create(
                         (SlackSettings) settings.receivers().get(1),
-                        new ReceiverServices(
+                        NotifyFixtures.receiverServices(
                                         new Connector(vertx),
                                         () -> now,
                                         FencingCheck.ALWAYS,

@@ -18,6 +18,7 @@ import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.notify.template.TemplateFixtures;
 import io.tocsin.notify.template.WordingSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -50,7 +51,7 @@ class SlackReceiverTest {
 
     private SlackReceiver receiver(Vertx vertx, String url) {
         return new SlackReceiver(
-                new SlackSettings("slack", Secret.of(url), "http://127.0.0.1:8626"),
+                SlackFixtures.slackSettings("slack", Secret.of(url), "http://127.0.0.1:8626"),
                 ReceiverServices.of(new Connector(vertx), () -> now));
     }
 
@@ -84,7 +85,7 @@ class SlackReceiverTest {
     @Test
     void messageNamesAChannelOnlyIfOneIsConfigured(Vertx vertx) {
         fired();
-        SlackSettings legacy = new SlackSettings("slack", Secret.of(slack.url()), null, null, "#db", null);
+        SlackSettings legacy = SlackFixtures.slackSettings("slack", Secret.of(slack.url()), null, null, "#db", null);
         receiver = new SlackReceiver(legacy, ReceiverServices.of(new Connector(vertx), () -> now));
         fired();
         assertThat(slack.messages()).extracting(one -> one.getString("channel")).containsExactly(null, "#db");
@@ -177,7 +178,7 @@ class SlackReceiverTest {
                 "slack",
                 AlertBuilder.like(alert)
                         .state(AlertState.RESOLVED)
-                        .resolution(new Resolution(SampleNotifications.T0, "back to normal", null, 61.0))
+                        .resolution(new Resolution(SampleNotifications.T0, "back to normal", null, 61.0, null))
                         .alert(),
                 ChangeKind.RESOLVED));
         assertThat(blocks(1)).contains("Back to normal, now 61 %");
@@ -240,9 +241,10 @@ class SlackReceiverTest {
 
     @Test
     void digestDistinguishesItsAlertsAndHasTheTextOfTheConfiguration(Vertx vertx) {
-        WordingSettings wording = new WordingSettings(null, "<!channel> kubectl logs {{labels.pod}}");
+        WordingSettings wording = TemplateFixtures.wordingSettings(null, "<!channel> kubectl logs {{labels.pod}}");
         receiver = new SlackReceiver(
-                new SlackSettings("slack", Secret.of(slack.url()), null, null, null, null, null, wording),
+                new SlackSettings(
+                        "slack", Secret.of(slack.url()), null, null, null, null, null, wording, false, false, Map.of()),
                 ReceiverServices.of(new Connector(vertx), () -> now));
         deliver(SampleNotifications.crashingPods().notifications());
         assertThat(blocks(0))

@@ -9,6 +9,7 @@ import io.tocsin.fake.Fault;
 import io.tocsin.model.Secret;
 import io.tocsin.notify.Eventually;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.notify.template.WordingSettings;
 import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -53,7 +54,11 @@ class SlackSocketTest {
                 Secret.of("xoxb-fake"),
                 "C0123",
                 slack.api(),
-                new SlackAnswerSettings(null, Secret.of("xapp-fake"), Map.of()));
+                new SlackAnswerSettings(null, Secret.of("xapp-fake"), Map.of()),
+                WordingSettings.BUILT_IN,
+                false,
+                false,
+                Map.of());
         return new SlackSocket(vertx, settings, new Connector(vertx), clock, payload -> {}, pause);
     }
 

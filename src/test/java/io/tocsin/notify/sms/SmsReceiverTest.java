@@ -12,7 +12,7 @@ import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
-import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.notify.template.TemplateFixtures;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -35,7 +35,10 @@ class SmsReceiverTest {
         gateway = FakeChat.start(vertx, () -> SampleNotifications.T0, ChatContract.ANY);
         receiver = new SmsReceiver(
                 new SmsSettings(
-                        "sms", Secret.of(gateway.url()), "+43123456", new WordingSettings(null, "{{message}}!")),
+                        "sms",
+                        Secret.of(gateway.url()),
+                        "+43123456",
+                        TemplateFixtures.wordingSettings(null, "{{message}}!")),
                 ReceiverServices.of(new Connector(vertx), () -> SampleNotifications.T0));
     }
 

@@ -20,7 +20,7 @@ class WordingTest {
     private static final Notification FIRED = SampleNotifications.notification("team", "n1", 1, ChangeKind.FIRED);
 
     private static Wording wording(String title, String text) {
-        return new Wording("team", new WordingSettings(title, text), MessageLinks.of(null));
+        return new Wording("team", TemplateFixtures.wordingSettings(title, text), MessageLinks.of(null));
     }
 
     @Test
@@ -64,12 +64,14 @@ class WordingTest {
 
     @Test
     void mistakesAreFoundByTheCheck() {
-        assertThat(new WordingSettings("{{titel}}", "a\n{{#link}}b").mistakes(Map.of()))
+        assertThat(TemplateFixtures.wordingSettings("{{titel}}", "a\n{{#link}}b")
+                        .mistakes(Map.of()))
                 .satisfiesExactly(
                         title -> assertThat(title)
                                 .isEqualTo(new Mistake("title", 1, "unknown field {{titel}}; did you mean {{title}}?")),
                         text -> assertThat(text.key()).isEqualTo("text"));
-        assertThat(new WordingSettings("{{fields.team}}", "{{text}}").mistakes(Map.of("team", Secret.of("storage"))))
+        assertThat(TemplateFixtures.wordingSettings("{{fields.team}}", "{{text}}")
+                        .mistakes(Map.of("team", Secret.of("storage"))))
                 .isEmpty();
     }
 }

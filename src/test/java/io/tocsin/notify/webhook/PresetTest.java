@@ -18,6 +18,7 @@ import io.tocsin.notify.Digest;
 import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.notify.template.TemplateFixtures;
 import io.tocsin.notify.template.WordingSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -48,7 +49,7 @@ class PresetTest {
     private final Instant now = SampleNotifications.T0;
 
     private static WebhookSettings settings(FakeChat chat, ChatContract contract, WordingSettings wording) {
-        return new WebhookSettings(
+        return WebhookFixtures.webhookSettings(
                 "team",
                 Secret.of(chat.url()),
                 "https://tocsin.example.org",
@@ -147,7 +148,7 @@ class PresetTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ANY")
     void longTextOfTheConfigurationLeavesRoomForTitleAndLinks(ChatContract contract, Vertx vertx) throws Exception {
         FakeChat chat = FakeChat.start(vertx, () -> now, contract);
-        WordingSettings wording = new WordingSettings("{{message}}", "{{message}}\n{{message}}");
+        WordingSettings wording = TemplateFixtures.wordingSettings("{{message}}", "{{message}}\n{{message}}");
         WebhookReceiver receiver = new WebhookReceiver(
                 settings(chat, contract, wording),
                 ReceiverServices.of(new Connector(vertx), () -> now)

@@ -25,6 +25,7 @@ import io.tocsin.notify.Receiver;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.notify.TestReceivers;
+import io.tocsin.oncall.Recipients;
 import io.tocsin.store.outbox.DeliveryPlan;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -36,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -92,7 +94,8 @@ class PushoverTest {
                         FencingCheck.ALWAYS,
                         id -> CompletableFuture.completedStage(accepted.getOrDefault(id, List.of())),
                         one -> Optional.of("/answer/x")
-                                .filter(any -> one.alert().open())));
+                                .filter(any -> one.alert().open()),
+                        () -> new Recipients(Set.of())));
     }
 
     private DeliveryResult deliver(Notification... all) throws Exception {

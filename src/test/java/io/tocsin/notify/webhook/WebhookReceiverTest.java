@@ -57,7 +57,7 @@ class WebhookReceiverTest {
     }
 
     private WebhookReceiver receiver(String body, Map<String, Secret> headers) {
-        WebhookSettings settings = new WebhookSettings(
+        WebhookSettings settings = WebhookFixtures.webhookSettings(
                 "team",
                 Secret.of(chat.url()),
                 null,

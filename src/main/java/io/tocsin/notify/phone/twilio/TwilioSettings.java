@@ -27,11 +27,6 @@ public record TwilioSettings(
         String apiKeySid,
         Secret apiKeySecret)
         implements PhoneSettings.Account {
-    /** With one number for calls and SMS, and without an API key. */
-    public TwilioSettings(String accountSid, Secret authToken, String from, String api) {
-        this(accountSid, authToken, from, api, null, null, null, null);
-    }
-
     @Override
     public PhoneProvider provider(String callbacks, ReceiverServices services) {
         return new TwilioProvider(this, callbacks, services);

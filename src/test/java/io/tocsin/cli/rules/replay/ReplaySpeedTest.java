@@ -79,7 +79,8 @@ class ReplaySpeedTest {
     private static JsonObject replay(Path recordings, Path rules, Path against) throws Exception {
         return FIGURES
                 ? inNewProcess(recordings, rules, against)
-                : run(new ProductServices.ReplayOptions(List.of(recordings), rules, against, null));
+                : run(new ProductServices.ReplayOptions(
+                        List.of(recordings), rules, against, null, Duration.ofSeconds(10)));
     }
 
     /** With the JVM options of the launcher. */

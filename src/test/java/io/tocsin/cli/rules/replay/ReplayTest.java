@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.cli.CapturedTerminal;
 import io.tocsin.cli.command.ProductServices;
+import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
@@ -104,7 +105,8 @@ class ReplayTest {
         CapturedTerminal terminal = new CapturedTerminal();
         try {
             int code = Replay.run(
-                    new ProductServices.ReplayOptions(List.of(files), with, against, folder.resolve("report.html")),
+                    new ProductServices.ReplayOptions(
+                            List.of(files), with, against, folder.resolve("report.html"), Duration.ofSeconds(10)),
                     terminal.pipe(),
                     new ProductServices.OutputOptions(false, json, false));
             return new Output(code, terminal.out(), terminal.err());
@@ -489,7 +491,7 @@ class ReplayTest {
         try (RuleSet set = RuleSet.load(rules);
                 ClusterSimulator owner = new ClusterSimulator(set)) {
             hash = set.hash();
-            SessionSettings session = new SessionSettings(
+            SessionSettings session = EvaluateFixtures.sessionSettings(
                     "default", null, Duration.ofHours(1), Duration.ofHours(24), new SeriesLimit(10));
             owner.open(new MonitorSettings(session, Set.of("log")), BEGIN);
             owner.monitor().put(List.of(memory(BEGIN, 90)), BEGIN);

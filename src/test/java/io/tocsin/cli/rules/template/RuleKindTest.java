@@ -56,9 +56,9 @@ class RuleKindTest {
     private static List<Object> test(Path rules, List<Path> scenarios) throws Exception {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(output, true, StandardCharsets.UTF_8);
-        Terminal terminal = new Terminal(print, print, Map.of(), false, false, 200, Clock.systemUTC());
+        Terminal terminal = new Terminal(print, print, Map.of(), false, false, 200, Clock.systemUTC(), null);
         int code = TestRun.run(
-                new ProductServices.TestOptions(scenarios, rules, List.of(), null, false, false),
+                new ProductServices.TestOptions(scenarios, rules, List.of(), null, false, false, null),
                 terminal,
                 new ProductServices.OutputOptions(false, false, false));
         return List.of(code, output.toString(StandardCharsets.UTF_8));

@@ -35,7 +35,7 @@ class JunitXmlTest {
 
     private int write(Path junit) throws Exception {
         return console.run(new ProductServices.TestOptions(
-                List.of(rules.folder()), rules.folder(), List.of(), junit, false, false));
+                List.of(rules.folder()), rules.folder(), List.of(), junit, false, false, null));
     }
 
     private static Document read(Path file) throws Exception {

@@ -35,7 +35,7 @@ class ScenarioWatchTest {
     private void start(boolean onTerminal, boolean interrupted) {
         console = new TestCommandFixture(onTerminal);
         ProductServices.TestOptions wanted =
-                new ProductServices.TestOptions(List.of(folder), folder, List.of(), null, true, false);
+                new ProductServices.TestOptions(List.of(folder), folder, List.of(), null, true, false, null);
         watching = new Thread(() -> {
             if (interrupted) {
                 Thread.currentThread().interrupt();

@@ -25,11 +25,11 @@ final class TestCommandFixture {
 
     static ProductServices.TestOptions wanted(Path rules, Path... paths) {
         return new ProductServices.TestOptions(
-                paths.length == 0 ? List.of(rules) : List.of(paths), rules, List.of(), null, false, false);
+                paths.length == 0 ? List.of(rules) : List.of(paths), rules, List.of(), null, false, false, null);
     }
 
     static ProductServices.TestOptions cases(Path rules, String... words) {
-        return new ProductServices.TestOptions(List.of(rules), rules, List.of(words), null, false, false);
+        return new ProductServices.TestOptions(List.of(rules), rules, List.of(words), null, false, false, null);
     }
 
     int run(ProductServices.TestOptions wanted) throws Exception {

@@ -192,7 +192,7 @@ class TestRunTest {
     @Test
     void verbosePrintsEveryTimeline() throws Exception {
         ProductServices.TestOptions wanted = new ProductServices.TestOptions(
-                List.of(rules.folder()), rules.folder(), List.of("high cpu"), null, false, true);
+                List.of(rules.folder()), rules.folder(), List.of("high cpu"), null, false, true, null);
         assertThat(console.run(wanted)).isZero();
         assertThat(console.out()).contains("high cpu fires\n", "  0s  telemetry ", "  0s  fired ", "  1s  expect  ");
     }
