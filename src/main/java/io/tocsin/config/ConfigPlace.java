@@ -23,11 +23,6 @@ public record ConfigPlace(Source source, String text, int line, int column) {
         COMMAND_LINE
     }
 
-    /** A place in a file; line and column from 1. */
-    public static ConfigPlace file(String file, int line, int column) {
-        return of(SettingPlace.file(file, line, column));
-    }
-
     static ConfigPlace of(SettingPlace place) {
         return new ConfigPlace(Source.valueOf(place.source().name()), place.text(), place.line(), place.column());
     }

@@ -12,7 +12,6 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Topology;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -114,11 +113,6 @@ public final class SessionView {
                 || settings.transientNodes().stream()
                         .anyMatch(one ->
                                 one.matches(reading.node(), reading.labels()) && !one.matches(other, reading.labels()));
-    }
-
-    /** The time zone of the hours in rules and routing tables. */
-    public ZoneId zone() {
-        return routeRows.settings().zone();
     }
 
     /** How the rows of routing tables are read. */

@@ -64,11 +64,6 @@ public record Incident(
         return new Incident(other, consequences, more, continues, continuedBy, teamAcks, effects, link);
     }
 
-    /** The same with other consequences. */
-    public Incident withConsequences(List<String> named, int further) {
-        return withConsequences(named, further, List.of());
-    }
-
     /** The same with other consequences, and the {@link #effects} of the first ones. */
     public Incident withConsequences(List<String> named, int further, List<String> said) {
         return new Incident(id, named, further, continues, continuedBy, teamAcks, said, link);

@@ -77,11 +77,6 @@ public record Silence(
         return active(at) ? "active" : at.isBefore(startsAt) ? "pending" : "expired";
     }
 
-    /** The same, over from an instant on. */
-    public Silence endedAt(Instant at) {
-        return endedBy(null, at);
-    }
-
     /** The same, ended by a person or program; null for an unknown one. */
     public Silence endedBy(String by, Instant at) {
         return new Silence(

@@ -195,11 +195,6 @@ public record Suppression(
         return kind == Kind.CONSEQUENCE && until != null;
     }
 
-    /** Whether a notification with this detail was held back; {@link Reason#heldBack} says it whatever the wording. */
-    public static boolean heldBack(String detail) {
-        return detail != null && (detail.contains(OVER) || detail.startsWith(DURING));
-    }
-
     /**
      * Whether a notification tells a person that a colleague has silenced the alert. It is an acknowledgement whose detail and note are
      * the {@link #text} of the silence, and which expires with it.

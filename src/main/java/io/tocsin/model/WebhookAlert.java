@@ -49,10 +49,4 @@ public final class WebhookAlert {
     public static String unconfirmedAfter(Duration waited) {
         return "no end has come within " + Text.duration(waited) + UNCONFIRMED;
     }
-
-    /** Whether an alert has ended as {@link #unconfirmedAfter} says. */
-    public static boolean hasEndedUnconfirmed(Alert alert) {
-        Resolution end = alert.resolution();
-        return end != null && end.basis() == Resolution.Basis.TIMEOUT;
-    }
 }

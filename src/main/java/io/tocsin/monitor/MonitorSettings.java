@@ -82,16 +82,6 @@ public record MonitorSettings(
         return outputs.recovery();
     }
 
-    /** The names of the receivers that show further consequences of an alert in place. */
-    public Set<String> updatingReceivers() {
-        return outputs.updatingReceivers();
-    }
-
-    /** The names of the receivers that keep incidents. */
-    public Set<String> incidentReceivers() {
-        return outputs.incidentReceivers();
-    }
-
     String cluster() {
         return session.cluster();
     }

@@ -1,6 +1,5 @@
 package io.tocsin.notify;
 
-import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Wire;
 
 /**
@@ -35,10 +34,5 @@ public record ReceiverHealth(String receiver, boolean up, String reason, String 
     /** Of a receiver that works. */
     public static ReceiverHealth working(String receiver) {
         return new ReceiverHealth(receiver, true, null, null);
-    }
-
-    /** The name of the receiver's health check, {@code receiver:slack}. */
-    public String checkName() {
-        return HealthCheck.RECEIVER + receiver;
     }
 }

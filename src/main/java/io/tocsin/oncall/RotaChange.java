@@ -190,11 +190,6 @@ public record RotaChange(Rota before, Rota after, Instant now) {
                 + (differences.size() > MOST_NAMED ? ", and so on" : "") + " (" + after.zone() + ")");
     }
 
-    /** The same where there are no holidays. */
-    public Optional<String> text(Predicate<String> reachable) {
-        return text(reachable, Set.of());
-    }
-
     private static String name(String person) {
         return person == null ? "no one" : person;
     }

@@ -39,11 +39,6 @@ public record StoreSettings(
         return new StoreSettings(server.url(), data, degradedAfter, server);
     }
 
-    /** The same database with another retention. */
-    public StoreSettings keeping(RetentionSettings other) {
-        return new StoreSettings(url, data, degradedAfter, server, other);
-    }
-
     /** Whether several members can share the database. */
     public boolean shared() {
         return server != null;

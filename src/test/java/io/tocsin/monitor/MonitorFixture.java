@@ -264,7 +264,12 @@ public final class MonitorFixture implements AutoCloseable {
     void configure(double second, RecoveryAction... actions) {
         Map<String, RecoveryAction> byName =
                 Stream.of(actions).collect(Collectors.toMap(RecoveryAction::name, Function.identity()));
-        restart(second, settings.recipients(), byName, settings.updatingReceivers(), settings.incidentReceivers());
+        restart(
+                second,
+                settings.recipients(),
+                byName,
+                settings.outputs().updatingReceivers(),
+                settings.outputs().incidentReceivers());
     }
 
     /** Starts again with receivers that show consequences in place and keep no incidents. */

@@ -280,7 +280,11 @@ class RandomHistoryProperties {
 
     private static Set<String> withAnIncident(MonitorFixture fixture) {
         return fixture.notifications.stream()
-                .filter(one -> fixture.monitor().settings().incidentReceivers().contains(one.receiver())
+                .filter(one -> fixture.monitor()
+                                .settings()
+                                .outputs()
+                                .incidentReceivers()
+                                .contains(one.receiver())
                         && one.state() == NotificationState.PENDING
                         && one.change() == ChangeKind.FIRED)
                 .map(Notification::alertId)

@@ -166,7 +166,7 @@ class SilenceIndexTest {
             } else {
                 long ends = (step / 100 + 2 + random.nextInt(9)) * 100L;
                 Silence one = silence(id, step + random.nextInt(50), ends, "node=n" + random.nextInt(9));
-                all.put(id, random.nextInt(4) == 0 ? one.endedAt(now) : one);
+                all.put(id, random.nextInt(4) == 0 ? one.endedBy(null, now) : one);
                 silences.put(all.get(id), now);
             }
 

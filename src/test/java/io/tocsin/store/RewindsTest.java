@@ -234,7 +234,7 @@ class RewindsTest {
         done(gone.silences().save(ended));
         beginLag();
         done(gone.silences().save(added));
-        done(gone.silences().save(ended.endedAt(at(1))));
+        done(gone.silences().save(ended.endedBy(null, at(1))));
         List<Silence> silences = left.silences().all();
         done(left.documents(DocumentKind.CHECK_INS).update("backup", any -> "has run"));
 

@@ -66,7 +66,9 @@ class SqlStoreTest {
     @Test
     void entriesAreKeptAsLongAsConfigured() {
         RetentionSettings keep = new RetentionSettings(Duration.ofDays(120), Duration.ofDays(1), Duration.ofDays(800));
-        StoreSettings settings = backing.settings(data).keeping(keep);
+        StoreSettings usual = backing.settings(data);
+        StoreSettings settings =
+                new StoreSettings(usual.url(), usual.data(), usual.degradedAfter(), usual.server(), keep);
         try (Store store = SqlStore.open(settings, new SimpleMeterRegistry(), Clock.fixed(T0, ZoneOffset.UTC))) {
             long epoch = store.claim("main").epoch();
             Life over = life("main", "n1", 1, 2, AlertState.RESOLVED);

@@ -10,7 +10,6 @@ import io.tocsin.model.Severity;
 import io.tocsin.silence.MatcherIndex;
 import io.tocsin.silence.MatcherSet;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -176,14 +175,6 @@ public final class RouteTable {
             case "severity" -> labels.getOrDefault(name, severity.wire());
             default -> labels.getOrDefault(name, labels.getOrDefault(SentLabels.plain(name), ""));
         };
-    }
-
-    /** The names that the rows of {@link #applyingTo(Map, Severity, Instant, RowSettings)} route to on a day that is no holiday, in their order. */
-    public Set<String> receivers(Map<String, String> labels, Severity severity, Instant at, ZoneId zone) {
-        Set<String> names = new LinkedHashSet<>();
-        applyingTo(labels, severity, at, RowSettings.in(zone))
-                .forEach(row -> names.addAll(row.target().receivers()));
-        return names;
     }
 
     private List<RouteRow> applyingTo(

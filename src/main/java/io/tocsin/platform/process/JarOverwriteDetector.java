@@ -28,7 +28,7 @@ public final class JarOverwriteDetector {
     private final byte[] end;
     private FileTime modified;
 
-    private JarOverwriteDetector(Path jar) throws IOException {
+    JarOverwriteDetector(Path jar) throws IOException {
         this.jar = jar;
         BasicFileAttributes now = Files.readAttributes(jar, BasicFileAttributes.class);
         this.file = now.fileKey();
@@ -69,11 +69,6 @@ public final class JarOverwriteDetector {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /** For a test. */
-    public static JarOverwriteDetector of(Path jar) throws IOException {
-        return new JarOverwriteDetector(jar);
     }
 
     /** Whether the same file has another content. */

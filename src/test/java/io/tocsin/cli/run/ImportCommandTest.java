@@ -10,8 +10,8 @@ import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.Overrides;
 import io.tocsin.docs.CodeBlocks;
+import io.tocsin.evaluate.routes.RoutesFixtures;
 import io.tocsin.evaluate.tables.RouteFiles;
-import io.tocsin.model.Severity;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.slack.SlackSettings;
 import io.vertx.core.json.JsonObject;
@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +75,7 @@ class ImportCommandTest {
         Map<String, String> all = Arrays.stream(labels.split(" "))
                 .map(label -> label.split("="))
                 .collect(Collectors.toMap(label -> label[0], label -> label[1]));
-        return files.table().receivers(all, Severity.WARNING, Instant.parse(at), ZoneOffset.UTC);
+        return RoutesFixtures.receiversOfWarning(files.table(), all, Instant.parse(at));
     }
 
     private List<Path> filesBelow(Path top) throws IOException {

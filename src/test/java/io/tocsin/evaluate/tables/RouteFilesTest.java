@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.routes.RouteRow;
-import io.tocsin.model.Severity;
+import io.tocsin.evaluate.routes.RoutesFixtures;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +26,7 @@ class RouteFilesTest {
 
     private static Set<String> receivers(RouteFiles files, Instant at) {
         assertThat(files.problems()).isEmpty();
-        return files.table().receivers(DB, Severity.WARNING, at, ZoneOffset.UTC);
+        return RoutesFixtures.receiversOfWarning(files.table(), DB, at);
     }
 
     @ParameterizedTest
@@ -223,7 +222,7 @@ class RouteFilesTest {
         RouteFiles files = read(column + ",receivers¶" + cell + ",a");
         assertThat(files.problems()).singleElement().asString().contains("warning: " + column + ": ", spelling);
         assertThat(files.table().rows()).hasSize(1);
-        assertThat(files.table().receivers(DB, Severity.WARNING, MONDAY_NOON, ZoneOffset.UTC))
+        assertThat(RoutesFixtures.receiversOfWarning(files.table(), DB, MONDAY_NOON))
                 .isEmpty();
     }
 

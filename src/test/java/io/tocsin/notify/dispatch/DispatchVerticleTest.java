@@ -490,7 +490,7 @@ class DispatchVerticleTest {
         awaitState(1, NotificationState.SENT);
         await().untilAsserted(
                         () -> assertThat(health).extracting(ReceiverHealth::up).containsExactly(false, true));
-        assertThat(health.get(0).checkName()).isEqualTo("receiver:r");
+        assertThat(health.get(0).receiver()).isEqualTo("r");
     }
 
     @Test

@@ -17,7 +17,7 @@ class JarOverwriteDetectorTest {
     @Test
     void onlyAnOverwrittenFileEndsTheProcess() throws Exception {
         Path jar = Files.writeString(folder.resolve("tocsin.jar"), "classes of one build");
-        JarOverwriteDetector program = JarOverwriteDetector.of(jar);
+        JarOverwriteDetector program = new JarOverwriteDetector(jar);
         assertThat(program.overwritten()).isFalse();
 
         Files.setLastModifiedTime(jar, FileTime.fromMillis(1));
@@ -30,7 +30,7 @@ class JarOverwriteDetectorTest {
         Files.delete(jar);
         assertThat(program.overwritten()).as("deleted").isFalse();
 
-        JarOverwriteDetector kept = JarOverwriteDetector.of(folder.resolve("kept.jar"));
+        JarOverwriteDetector kept = new JarOverwriteDetector(folder.resolve("kept.jar"));
         Files.writeString(folder.resolve("kept.jar"), "half of", StandardOpenOption.TRUNCATE_EXISTING);
         Files.setLastModifiedTime(folder.resolve("kept.jar"), FileTime.fromMillis(2));
         assertThat(kept.overwritten()).as("written over").isTrue();
