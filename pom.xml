@@ -314,6 +314,13 @@
       <version>1.17</version>
     </dependency>
 
+    <!-- the charset of a probed page -->
+    <dependency>
+      <groupId>org.htmlunit</groupId>
+      <artifactId>neko-htmlunit</artifactId>
+      <version>5.10.0</version>
+    </dependency>
+
     <!-- runbooks as HTML -->
     <dependency>
       <groupId>org.commonmark</groupId>

@@ -5,12 +5,23 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.Charset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.htmlunit.cyberneko.HTMLScanner;
+import org.htmlunit.cyberneko.parsers.SAXParser;
+import org.htmlunit.cyberneko.xerces.util.StandardEncodingTranslator;
+import org.xml.sax.Attributes;
+import org.xml.sax.InputSource;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
 
 /**
  * Decodes a page by the first charset that is known, in <a
@@ -34,17 +45,6 @@ final class PageCharset {
             "Shift_JIS", "windows-31j",
             "EUC-KR", "x-windows-949",
             "UTF-16", "UTF-16LE");
-
-    /** Names that browsers know and Java does not, by Java's name for the charset. */
-    private static final Map<String, List<String>> OTHER_NAMES = Map.of(
-            "ISO-8859-8", List.of("iso-8859-8-i", "iso-8859-8-e", "csiso88598i", "csiso88598e", "logical", "visual"),
-            "ISO-8859-6", List.of("iso-8859-6-i", "iso-8859-6-e", "csiso88596i", "csiso88596e"),
-            "windows-1250", List.of("x-cp1250"),
-            "windows-1251", List.of("x-cp1251"),
-            "x-MacRoman", List.of("macintosh", "mac", "x-mac-roman", "csmacintosh"),
-            "x-MacCyrillic", List.of("x-mac-cyrillic"),
-            "x-windows-874", List.of("dos-874"),
-            "GBK", List.of("x-gbk", "chinese", "csgb2312"));
 
     private static final Pattern NAMED =
             Pattern.compile("(?:charset|encoding)\\s{0,20}+=[\\s\"']{0,20}+([\\w.:-]{1,40}+)");
@@ -95,26 +95,30 @@ final class PageCharset {
 
     /** Null if the page names none. Other types than HTML may well quote a tag, and a comment may have a former one. */
     private static String namedInPage(String head, String type) {
-        String name = head.startsWith("<?xml") ? named(head.substring(0, end(head, ">", 0))) : null;
-        int at = type.isEmpty() || type.contains("html") ? head.indexOf('<') : -1;
-        while (name == null && at >= 0) {
-            int end = end(head, head.startsWith("<!--", at) ? "-->" : ">", at);
-            if (head.startsWith("<meta", at)) {
-                name = namedInMeta(head.substring(at, end));
+        String name = head.startsWith("<?xml") ? named(head.split(">", 2)[0]) : null;
+        return name == null && (type.isEmpty() || type.contains("html")) ? namedInMeta(head) : name;
+    }
+
+    private static String namedInMeta(String head) {
+        List<String> names = new ArrayList<>();
+        SAXParser parser = new SAXParser();
+        parser.setContentHandler(new DefaultHandler() {
+            @Override
+            public void startElement(String uri, String localName, String element, Attributes tag) {
+                if (element.equalsIgnoreCase("meta")) {
+                    names.add(named("charset=" + Objects.toString(tag.getValue("charset"), "")));
+                    // a description that speaks of a charset names none
+                    names.add(tag.getIndex("http-equiv") < 0 ? null : named(String.valueOf(tag.getValue("content"))));
+                }
             }
-            at = head.indexOf('<', end);
+        });
+        try {
+            parser.setFeature(HTMLScanner.ALLOW_SELFCLOSING_SCRIPT, true);
+            parser.parse(new InputSource(new StringReader(head)));
+        } catch (IOException | SAXException unreadable) {
+            return null;
         }
-        return name;
-    }
-
-    /** A description that speaks of a charset names none. */
-    private static String namedInMeta(String tag) {
-        return tag.contains("content") && !tag.contains("http-equiv") ? null : named(tag);
-    }
-
-    private static int end(String text, String mark, int from) {
-        int end = text.indexOf(mark, from);
-        return end < 0 ? text.length() : end;
+        return names.stream().filter(Objects::nonNull).findFirst().orElse(null);
     }
 
     private static String named(String text) {
@@ -122,11 +126,9 @@ final class PageCharset {
         return name.find() ? name.group(1) : null;
     }
 
+    /** Browsers know more names than Java, such as {@code x-cp1251}. */
     private static String javaName(String name) {
-        return OTHER_NAMES.keySet().stream()
-                .filter(charset -> OTHER_NAMES.get(charset).contains(name))
-                .findFirst()
-                .orElse(name);
+        return Charset.isSupported(name) ? name : StandardEncodingTranslator.INSTANCE.encodingNameFromLabel(name);
     }
 
     /** Null if there is no such charset. */

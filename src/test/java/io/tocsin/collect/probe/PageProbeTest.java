@@ -136,6 +136,8 @@ class PageProbeTest {
             text/html; charset=utf-8        | UTF-8        | <meta charset=koi8-r>Menü 5 €
             text/html                       | UTF-8        | <meta charset=utf-16>Menü 5 €
             text/html                       | UTF-8        | <meta name=description content="on charset=koi8-r">Menü 5 €
+            text/html                       | ISO-8859-15  | <script src="a.js"/><meta charset="latin-9"/>Menü 5 €
+            text/html; charset=x-cp1250     | windows-1250 | Menü 5 €
             text/plain                      | UTF-8        | <meta charset=koi8-r>Menü 5 €
             application/xml                 | ISO-8859-15  | <?xml version="1.0" encoding="ISO-8859-15"?><a>Menü 5 €</a>
             text/html; charset=koi8-r       | UTF-16       | Menü 5 €
