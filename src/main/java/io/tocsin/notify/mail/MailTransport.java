@@ -247,20 +247,20 @@ final class MailTransport {
                 tokens.forget();
             }
             String advice = advice(refusal.getReplyCode(), answer);
-            if (advice.isEmpty()
+            boolean ofSender = advice.isEmpty()
                     && (text.startsWith("sender address not accepted")
-                            || OF_SENDER.matcher(answer).find())) {
-                advice = "; the server refuses the sender " + sender
-                        + ": check from, and that the account may send as that address";
-            }
+                            || OF_SENDER.matcher(answer).find());
+            // the sender comes first, as the answer of Microsoft 365 is longer than a headline
+            String reason = ofSender
+                    ? "the server refuses the sender " + sender
+                            + ": check from, and that the account may send as that address. It says: " + answer
+                    : answer + advice;
             // all advice is about the log-in or the sender
-            boolean ofAccount = !advice.isEmpty();
+            boolean ofAccount = ofSender || !advice.isEmpty();
             // the status codes of an address and of a mailbox, RFC 3463
             boolean ofAddress = answer.matches("\\d{3}[ -]5\\.[12]\\..*");
             Fault fault = ofAccount ? Fault.ACCOUNT : ofAddress ? Fault.ADDRESS : Fault.REFUSAL;
-            return refusal.isPermanent()
-                    ? new DeliveryResult.GiveUp(answer + advice, fault)
-                    : DeliveryResult.Retry.of(answer);
+            return refusal.isPermanent() ? new DeliveryResult.GiveUp(reason, fault) : DeliveryResult.Retry.of(answer);
         }
         if (text.startsWith("STARTTLS required")) {
             return new DeliveryResult.GiveUp(

@@ -292,7 +292,9 @@ class ContactFailuresTest {
         notify("ann");
         notify("bob");
         assertThat(awaitFailure("mail/service", "warning").getString("message"))
-                .contains("ann-mail, bob-mail", "SendAsDenied", "refuses the sender t@example.org: check from");
+                .contains(
+                        "(ann-mail, bob-mail): the server refuses the sender t@example.org: check from",
+                        "SendAsDenied");
         for (String person : List.of("ann", "bob")) {
             assertThat(status(person + "-mail").getString("problem")).contains("SendAsDenied");
             assertThat(objects("/api/v1/oncall/people/" + person, "ways"))

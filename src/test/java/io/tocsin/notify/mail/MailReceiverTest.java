@@ -106,8 +106,8 @@ class MailReceiverTest {
 
             assertThat(deliver(settings(plain(server.port()), null, "ann@example.org"), FIRED))
                     .isEqualTo(new DeliveryResult.GiveUp(
-                            refusal.get(1) + "; the server refuses the sender tocsin@example.org: check from,"
-                                    + " and that the account may send as that address",
+                            "the server refuses the sender tocsin@example.org: check from,"
+                                    + " and that the account may send as that address. It says: " + refusal.get(1),
                             ReceiverHealth.Fault.ACCOUNT));
         }
     }
