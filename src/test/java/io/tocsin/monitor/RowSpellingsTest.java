@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Head;
+import io.tocsin.model.Headline;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Severity;
 import io.tocsin.model.WebhookMessage;
@@ -78,6 +79,17 @@ class RowSpellingsTest {
                             "site/t.csv:2: %s matches nothing, as it differs in letter case from \"%s\"",
                             written, known);
         });
+    }
+
+    @Test
+    void titleCountsTheNamesIfThereAreSeveral() throws Exception {
+        start("node,receivers\nMX-1,ops\nMx-*,dba");
+        fixture.put(0, temperature("mx-1", 0));
+        fixture.advance(121);
+
+        Headline.Parts said = Headline.parts(fixture.alert(TYPE));
+        assertThat(said.title()).isEqualTo("2 names in site/t.csv have the wrong letter case");
+        assertThat(said.rest()).startsWith("site/t.csv:2: the node").contains("; site/t.csv:3: the node");
     }
 
     @Test

@@ -181,7 +181,10 @@ public final class InternalFindings {
                 .map(row -> row.file() + ":" + row.line() + ": " + row.what())
                 .collect(Collectors.joining("; "));
         String more = rows.size() > 3 ? "; and " + (rows.size() - 3) + " more" : "";
-        return misspelled(rows.get(0).file(), Text.clean(first) + more, known);
+        String table = rows.getFirst().file();
+        // a title ends at the first colon that follows a few words, which would be that of the second row
+        String title = rows.size() > 1 ? rows.size() + " names in " + table + " have the wrong letter case: " : "";
+        return misspelled(table, Text.clean(title + first) + more, known);
     }
 
     private static Standing misspelled(String table, String message, Map<String, String> known) {
