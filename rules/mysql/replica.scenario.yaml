@@ -12,7 +12,7 @@ cases:
   - {at: 9m, expect: {alerts: [{alert_type: mysql_replica_lag, state: firing}]}}
   - {at: 20m, restart: true}
   - {at: 29m, expect: {alerts: []}}
-  - {at: 34m, expect: {alerts: [{alert_type: mysql_replica_lag, state: resolved}]}}
+  - {at: 34m, expect: {alerts: [{alert_type: mysql_replica_lag, state: resolved, message: the replica was behind db0 when it stopped}]}}
 - name: it stops with an error, and is still behind when it runs again
   scraped:
     mysql_up{node=db1}: 1x40
