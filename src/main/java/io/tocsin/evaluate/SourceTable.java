@@ -112,6 +112,20 @@ public final class SourceTable {
         return node == null ? null : node.fact();
     }
 
+    /** Whether a node is just the address of a system that sends alerts, such as a Grafana, and has no reading of its own. */
+    public boolean onlySendsAlerts(String name) {
+        SourceState node = get(name, null);
+        if (node == null || !node.monitoringSystem || !node.pages.isEmpty()) {
+            return false;
+        }
+        for (Series one = node.newestSeries; one != null; one = one.previousOfNode) {
+            if (!(one.reading instanceof ExternalAlert alert && alert.repeatedBy() != null)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Whether {@code telemetry.transient_nodes} lists a node. */
     public boolean isTransient(String name) {
         SourceState node = get(name, null);

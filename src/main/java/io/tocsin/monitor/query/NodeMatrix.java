@@ -76,7 +76,12 @@ final class NodeMatrix {
             topology.nodes().forEach(matrix::node);
         }
         for (SeenSource source : monitor.session().sources().all()) {
-            if (source.check() == null) {
+            // a sender of alerts is nobody's server, but its silence is a problem, and people may want to forget it
+            boolean isWanted = source.silent()
+                    || source.node().equals(only)
+                    || matrix.nodes.containsKey(source.node())
+                    || !monitor.session().sources().onlySendsAlerts(source.node());
+            if (source.check() == null && isWanted) {
                 matrix.node(source.node()).source = source;
             }
         }
