@@ -459,14 +459,26 @@ public final class NotificationText {
         if (notification.change() == ChangeKind.FIRED && alert.firedMessage() != null) {
             // the message of that moment, perhaps with an escalation behind it
             detail = detail.startsWith(alert.firedMessage())
-                    ? detail.substring(alert.firedMessage().length())
+                    ? unbracketed(detail.substring(alert.firedMessage().length())
                             .strip()
                             .replaceFirst("^; ", "")
-                            .replaceFirst("^\\((.*)\\)$", "$1")
-                            .replace(") (", "; ")
+                            .replace(") (", "; "))
                     : detail;
         }
         return detail.equals(alert.message().strip()) || detail.equals(Suppression.CAUSE_HAS_FIRED) ? "" : detail;
+    }
+
+    /** A text in brackets without them. The last one may belong to a later clause: {@code (a); b (c)} becomes {@code a; b (c)}. */
+    private static String unbracketed(String text) {
+        if (!text.startsWith("(") || !text.endsWith(")")) {
+            return text;
+        }
+        int end = 0;
+        for (int depth = 1; depth > 0 && end < text.length() - 1; ) {
+            char next = text.charAt(++end);
+            depth += next == '(' ? 1 : next == ')' ? -1 : 0;
+        }
+        return text.substring(1, end) + text.substring(end + 1);
     }
 
     /** A note that the notification is not recorded in the history yet; empty if it is. */

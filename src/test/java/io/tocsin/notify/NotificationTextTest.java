@@ -69,6 +69,20 @@ class NotificationTextTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            (at once (ann)) (to oncall)                     | at once (ann); to oncall
+            (to oncall (nobody)); bob is cut off (no phone) | to oncall (nobody); bob is cut off (no phone)
+            """)
+    void bracketsOfADetailStayInPairs(String detail, String shown) {
+        Alert alert = alert("broken", HOST, "it is broken")
+                .firedWith("it is broken", null)
+                .alert();
+        Notification one = notification(alert, ChangeKind.FIRED, null, "it is broken " + detail);
+
+        assertThat(NotificationText.detail(one)).isEqualTo(shown);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             HOST is down: nothing heard since 13:28 UTC, HOST:9100 cannot be reached | HOST is down \
                 | Nothing heard since 13:28 UTC, port 9100 cannot be reached \
                 | HOST is down: nothing heard since 13:28 UTC, port 9100 cannot be reached
