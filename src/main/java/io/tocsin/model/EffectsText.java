@@ -32,8 +32,7 @@ public final class EffectsText {
 
     /** The same if their latest readings may be from before the repair, so that they may have recovered as well. */
     public static String notKnownToBeBack(List<Alert> failing, Alert resolved) {
-        return "Too early to tell if this is over too: " + Headline.quoted(of(failing.get(0), resolved))
-                + andMore(failing);
+        return "Not known to be back yet: " + Headline.quoted(of(failing.get(0), resolved)) + andMore(failing);
     }
 
     private static String andMore(List<Alert> failing) {

@@ -272,7 +272,7 @@ class LikelyCausesTest extends SharedRulesFixture {
         fixture.acknowledge(5, fixture.alert("db").id(), null);
         send(10, "db", 0, "");
         assertThat(GroupLink.of(fixture.resolved().get(0).alert()).afterword())
-                .startsWith("Too early to tell if this is over too: \"site is down on site-1\"");
+                .startsWith("Not known to be back yet: \"site is down on site-1\"");
 
         fixture.restart(20);
         fixture.advance(190);

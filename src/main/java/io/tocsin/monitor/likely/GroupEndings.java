@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /**
  * Makes the last message about a fault a true one. When Redis is back before its site, the resolution of Redis says "Not back yet: shop
- * fails", or without a reading since the repair, that it is too early to tell. Whoever has read that is told when the last of those alerts is back, although it has had no message of its own.
+ * fails", or without a reading since the repair, "Not known to be back yet". Whoever has read that is told when the last of those alerts is back, although it has had no message of its own.
  */
 public final class GroupEndings implements AlertFollower {
     /** A rate that is read within this time of a repair may still count failures from before it. */

@@ -84,7 +84,8 @@ class ManualExamplesIT {
             String finding = "insertLogical(Finding.of(\"example\", $r).warning(\"example\")%s);";
             return rule.formatted("$r : Metric(name == \"example\", value > 0)", finding.formatted(block));
         }
-        return rule.formatted(block, "insertLogical(Finding.ofCluster(\"example\", \"default\").warning(\"example\"));");
+        return rule.formatted(
+                block, "insertLogical(Finding.ofCluster(\"example\", \"default\").warning(\"example\"));");
     }
 
     private static List<Path> files(Path folder, String suffix) throws IOException {

@@ -130,7 +130,7 @@ class ChainViewsTest {
                 .until(() -> http.alert(redis).getString("state").equals("resolved"));
 
         assertThat(run("alerts")).contains("1 problem with 2 alerts", "shop");
-        assertThat(run("why", redis)).contains("at its end: Too early to tell if this is over too: \"shop fails\"");
+        assertThat(run("why", redis)).contains("at its end: Not known to be back yet: \"shop fails\"");
         assertThat(activeAtAlertmanager()).isNotEmpty();
     }
 
