@@ -606,6 +606,7 @@ class ArchitectureTest {
                 Map.entry("MemberView", shown),
                 Map.entry("Announcement", "the keys of the JSON that members of all releases exchange"),
                 Map.entry("Command$Acknowledge", "the keys of the JSON in which a member passes it to the owner"),
+                Map.entry("LaneInputs$Input", "the keys of the JSON with which a lane answers a query"),
                 Map.entry("NotifiedAlert", "the keys of the JSON with which an owner answers a query"),
                 Map.entry("Responder", "who responds, in which way and to which message, each read by name"),
                 Map.entry("ReceiverAnswer", "what a service says of an answer, each read by name"),

@@ -1,11 +1,16 @@
 package io.tocsin.report;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.oncall.service.PlainText;
 import io.tocsin.oncall.service.TestMessages;
 import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.platform.json.Required;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.Future;
@@ -34,6 +39,18 @@ final class WeeklyReportVerticle extends VerticleBase {
     private static final Duration EVERY = Duration.ofMinutes(1);
     private static final Duration RETRY_AFTER = Duration.ofMinutes(30);
     private static final int MOST_ATTEMPTS = 5;
+
+    /**
+     * The latest attempt to send a report to a receiver, as it is stored.
+     *
+     * @param claim a random text, by which a member knows that the attempt is its own
+     * @param retryAt null unless the receiver has refused the report
+     */
+    record Attempt(
+            @Required LocalDate monday,
+            int attempt,
+            String claim,
+            @JsonInclude(NON_NULL) Instant retryAt) {}
 
     private final ReportSettings settings;
     private final Reports reports;
@@ -114,24 +131,17 @@ final class WeeklyReportVerticle extends VerticleBase {
         if (document == null) {
             return now.atZone(settings.zone()).getDayOfWeek() == DayOfWeek.MONDAY;
         }
-        JsonObject latest = new JsonObject(document);
-        return LocalDate.parse(latest.getString("monday")).isBefore(monday)
-                || latest.containsKey("retry_at")
-                        && !latest.getInstant("retry_at").isAfter(now);
+        Attempt latest = JsonBinder.decode(document, Attempt.class);
+        return latest.monday().isBefore(monday)
+                || latest.retryAt() != null && !latest.retryAt().isAfter(now);
     }
 
     private Future<Void> send(String receiver, String read, Period week, LocalDate monday) {
-        JsonObject former = read == null ? new JsonObject() : new JsonObject(read);
-        int attempt = monday.toString().equals(former.getString("monday")) ? former.getInteger("attempt") + 1 : 1;
-        JsonObject claim = JsonObject.of(
-                "monday",
-                monday.toString(),
-                "attempt",
-                attempt,
-                "claim",
-                UUID.randomUUID().toString());
+        Attempt former = read == null ? null : JsonBinder.decode(read, Attempt.class);
+        int attempt = former != null && monday.equals(former.monday()) ? former.attempt() + 1 : 1;
+        Attempt claim = new Attempt(monday, attempt, UUID.randomUUID().toString(), null);
         return reports.message(week)
-                .compose(text -> replace(receiver, read, claim.encode())
+                .compose(text -> replace(receiver, read, JsonBinder.encode(claim))
                         .compose(claimed -> claimed ? deliver(receiver, text, claim) : Future.succeededFuture()));
     }
 
@@ -142,7 +152,7 @@ final class WeeklyReportVerticle extends VerticleBase {
                 .map(next::equals);
     }
 
-    private Future<Void> deliver(String receiver, String text, JsonObject claim) {
+    private Future<Void> deliver(String receiver, String text, Attempt claim) {
         return messages.sendText(receiver, new PlainText(PlainText.Purpose.REPORT, text, null))
                 .otherwise(refusal -> JsonObject.of("accepted", false, "answer", Deployments.reason(refusal)))
                 .compose(result -> {
@@ -154,16 +164,16 @@ final class WeeklyReportVerticle extends VerticleBase {
                 });
     }
 
-    private Future<Void> refused(String receiver, String why, JsonObject claim) {
-        boolean again = claim.getInteger("attempt") < MOST_ATTEMPTS;
+    private Future<Void> refused(String receiver, String why, Attempt claim) {
+        boolean again = claim.attempt() < MOST_ATTEMPTS;
         LOG.warn(
                 LogFamily.FAILURE,
                 "⚠️ {} did not accept the weekly report: {}; {}",
                 receiver,
                 Text.clean(why),
                 again ? "trying again in " + Text.duration(RETRY_AFTER) : "giving up, ./tocsin report prints it");
-        String retry =
-                claim.copy().put("retry_at", clock.instant().plus(RETRY_AFTER)).encode();
-        return again ? replace(receiver, claim.encode(), retry).mapEmpty() : Future.succeededFuture();
+        String retry = JsonBinder.encode(new Attempt(
+                claim.monday(), claim.attempt(), claim.claim(), clock.instant().plus(RETRY_AFTER)));
+        return again ? replace(receiver, JsonBinder.encode(claim), retry).mapEmpty() : Future.succeededFuture();
     }
 }

@@ -9,19 +9,21 @@ import io.tocsin.evaluate.parse.RuleFolderListing;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.FileText;
+import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.platform.json.Required;
 import io.tocsin.scenario.CaseThreads;
 import io.tocsin.scenario.GuardCheck;
 import io.tocsin.scenario.ScenarioFile;
 import io.tocsin.scenario.ScenarioReader;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.Store;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,11 +49,14 @@ final class Guards {
     private final CaseThreads threads = new CaseThreads(MAX_ACTION_TIME);
 
     /** What the store has of this member; null if nothing. */
-    private JsonObject stored;
+    private Document stored;
 
     private Map<String, String> inForce = Map.of();
     private Map<String, String> edited;
     private String editedHash;
+
+    /** The texts of the guards in force by their files, and the rules that were judged last. */
+    record Document(String ruleHash, @Required SortedMap<String, String> guards) {}
 
     /** Takes the guards that this member had last as those in force, or else those of its rules folder. */
     Guards(Path folder, Settings settings, Store store) {
@@ -60,8 +65,8 @@ final class Guards {
         this.site = SiteConversion.of(settings);
         this.member = settings.hazelcast().enabled() ? settings.host().node() : ALONE;
         String document = store.documents(DOCUMENTS).read(member);
-        stored = document == null ? null : new JsonObject(document);
-        inForce = stored == null ? read() : texts(stored.getJsonObject("guards"));
+        stored = document == null ? null : JsonBinder.decode(document, Document.class);
+        inForce = stored == null ? read() : stored.guards();
     }
 
     private Guards(Guards other, Map<String, String> files, Path folder) {
@@ -95,12 +100,6 @@ final class Guards {
         }
     }
 
-    private static Map<String, String> texts(JsonObject json) {
-        Map<String, String> texts = new TreeMap<>();
-        json.forEach(guard -> texts.put(guard.getKey(), (String) guard.getValue()));
-        return texts;
-    }
-
     /** Reads the guards of an edit, and returns its problems; none if it is forced. */
     List<RuleProblem> judge(RuleSet before, RuleSet after, boolean force) {
         edited = read();
@@ -120,7 +119,7 @@ final class Guards {
     List<RuleProblem> judgeStart(RuleSet files) {
         edited = read();
         editedHash = files.hash();
-        boolean isEdit = stored == null ? member.equals(ALONE) : !files.hash().equals(stored.getString("rule_hash"));
+        boolean isEdit = stored == null ? member.equals(ALONE) : !files.hash().equals(stored.ruleHash());
         Map<String, String> last = isEdit && !(inForce.isEmpty() && edited.isEmpty()) ? store.lastRules() : Map.of();
         List<RuleProblem> errors = List.of();
         if (!last.isEmpty() && !last.equals(files.texts())) {
@@ -148,8 +147,8 @@ final class Guards {
         if (stored == null && inForce.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        stored = JsonObject.of("rule_hash", editedHash, "guards", new JsonObject(new TreeMap<String, Object>(inForce)));
-        String document = stored.encode();
+        stored = new Document(editedHash, new TreeMap<>(inForce));
+        String document = JsonBinder.encode(stored);
         return store.documents(DOCUMENTS).update(member, former -> document).exceptionally(fault -> {
             LOG.warn(
                     "⚠️ the active rule guards cannot be stored, so the next start checks against the former ones: {}",

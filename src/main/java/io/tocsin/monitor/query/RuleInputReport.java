@@ -1,6 +1,9 @@
 package io.tocsin.monitor.query;
 
 import io.tocsin.model.Text;
+import io.tocsin.monitor.query.LaneInputs.Input;
+import io.tocsin.monitor.query.LaneInputs.Rule;
+import io.tocsin.platform.json.JsonBinder;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -15,7 +18,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Merges the answers of {@link RuleInputService} from all lanes of all members. An input counts as unseen only if every member
@@ -34,22 +36,22 @@ public final class RuleInputReport {
      * @param clusters all that some member should monitor
      */
     public static JsonObject merge(List<JsonObject> answers, Collection<String> members, Collection<String> clusters) {
-        JsonObject own = answers.get(0).getJsonObject("result");
+        LaneInputs own = JsonBinder.fromJson(answers.getFirst().getValue("result"), LaneInputs.class);
         Set<String> unanswered = new TreeSet<>(members);
         Set<String> unsearched = new TreeSet<>(clusters);
-        List<JsonObject> lanes = new ArrayList<>();
+        List<Map<String, Rule>> lanes = new ArrayList<>();
         Map<String, JsonObject> warnings = new TreeMap<>();
         Instant since = null;
         for (JsonObject answer : answers) {
             // a member of an earlier version answers with its rules instead
-            if (answer.getValue("result") instanceof JsonObject lane && lane.containsKey("by_rule")) {
+            if (answer.getValue("result") instanceof JsonObject json && json.containsKey("by_rule")) {
+                LaneInputs lane = JsonBinder.fromJson(json, LaneInputs.class);
                 unanswered.removeIf(member -> member.equals(answer.getString("member")));
-                JsonArray searched = lane.getJsonArray("clusters");
-                if (!searched.isEmpty() && lane.getString("rule_hash").equals(own.getString("rule_hash"))) {
-                    searched.forEach(unsearched::remove);
-                    since = SeriesIndex.later(since, Instant.parse(lane.getString("since")));
-                    lanes.add(lane.getJsonObject("by_rule"));
-                    lane.getJsonArray("warnings", new JsonArray()).stream()
+                if (!lane.clusters().isEmpty() && lane.ruleHash().equals(own.ruleHash())) {
+                    lane.clusters().forEach(unsearched::remove);
+                    since = SeriesIndex.later(since, lane.since());
+                    lanes.add(lane.byRule());
+                    Objects.requireNonNullElse(lane.warnings(), JsonArray.of()).stream()
                             .map(JsonObject.class::cast)
                             .forEach(one ->
                                     warnings.putIfAbsent(one.getString("file") + ":" + one.getInteger("line"), one));
@@ -57,39 +59,39 @@ public final class RuleInputReport {
             }
         }
         if (lanes.isEmpty()) {
-            lanes.add(own.getJsonObject("by_rule"));
+            lanes.add(own.byRule());
         }
         boolean complete = unanswered.isEmpty() && unsearched.isEmpty();
         JsonObject rules = new JsonObject();
-        for (String name : lanes.get(0).fieldNames()) {
-            List<JsonObject> views = lanes.stream()
-                    .map(lane -> lane.getJsonObject(name))
+        for (String name : lanes.getFirst().keySet()) {
+            List<Rule> views = lanes.stream()
+                    .map(lane -> lane.get(name))
                     .filter(Objects::nonNull)
                     .toList();
             rules.put(name, rule(views, complete));
         }
         return new JsonObject()
-                .put("rule_hash", own.getString("rule_hash"))
-                .put("since", since == null ? own.getString("since") : since.toString())
+                .put("rule_hash", own.ruleHash())
+                .put("since", (since == null ? own.since() : since).toString())
                 .put("unanswered_members", listed(unanswered))
                 .put("unsearched_clusters", listed(unsearched))
                 .put("warnings", new JsonArray(List.copyOf(warnings.values())))
                 .put("by_rule", rules);
     }
 
-    private static JsonObject rule(List<JsonObject> lanes, boolean complete) {
+    private static JsonObject rule(List<Rule> lanes, boolean complete) {
         List<JsonObject> inputs = new ArrayList<>();
         Map<Integer, Set<String>> clustersByPattern = new HashMap<>();
-        for (JsonObject first : inputsOf(lanes.get(0)).toList()) {
-            List<JsonObject> views = lanes.stream()
-                    .flatMap(RuleInputReport::inputsOf)
-                    .filter(one -> one.getString("input").equals(first.getString("input")))
+        for (Input first : lanes.getFirst().inputs()) {
+            List<Input> views = lanes.stream()
+                    .flatMap(lane -> lane.inputs().stream())
+                    .filter(one -> one.input().equals(first.input()))
                     .toList();
             Set<String> clusters = new TreeSet<>();
-            views.forEach(one -> one.getJsonArray("clusters").forEach(name -> clusters.add((String) name)));
-            if (first.getInteger("pattern") >= 0 && !clusters.isEmpty()) {
+            views.forEach(one -> clusters.addAll(one.clusters()));
+            if (first.pattern() >= 0 && !clusters.isEmpty()) {
                 clustersByPattern
-                        .computeIfAbsent(first.getInteger("pattern"), any -> new HashSet<>())
+                        .computeIfAbsent(first.pattern(), any -> new HashSet<>())
                         .addAll(clusters);
             }
             inputs.add(input(views).put("clusters", listed(clusters)).put("note", note(views, clusters)));
@@ -101,26 +103,22 @@ public final class RuleInputReport {
                 : !complete ? "unknown" : apart ? "apart" : seen == 0 ? "unseen" : "partly";
         return new JsonObject()
                 .put("input_state", state)
-                .put("shipped", lanes.get(0).getBoolean("shipped"))
+                .put("shipped", lanes.getFirst().shipped())
                 .put("inputs", new JsonArray(inputs));
     }
 
     /** Null unless a total has series in several clusters. An earlier release does not say which inputs are added up. */
-    private static String note(List<JsonObject> views, Set<String> clusters) {
-        if (clusters.size() < 2 || views.stream().noneMatch(one -> one.getBoolean("summed", false))) {
+    private static String note(List<Input> views, Set<String> clusters) {
+        if (clusters.size() < 2 || views.stream().noneMatch(Input::summed)) {
             return null;
         }
-        return stopsAtCluster(views.get(0).getString("input"), clusters);
+        return stopsAtCluster(views.getFirst().input(), clusters);
     }
 
     static String stopsAtCluster(String input, Set<String> clusters) {
         return input + " stops at the cluster: its series in "
                 + Text.cut(String.join(", ", clusters), 200)
                 + " are added up separately; for one sum, give them the same label cluster";
-    }
-
-    private static Stream<JsonObject> inputsOf(JsonObject rule) {
-        return rule.getJsonArray("inputs").stream().map(JsonObject.class::cast);
     }
 
     static boolean haveNothingInCommon(Collection<Set<String>> sets) {
@@ -130,30 +128,29 @@ public final class RuleInputReport {
     }
 
     /** One input as all lanes see it. The lane that came closest to it gives the hint. */
-    private static JsonObject input(List<JsonObject> lanes) {
-        boolean seen = lanes.stream().anyMatch(one -> one.getBoolean("seen"));
-        JsonObject closest = lanes.stream()
-                .max(Comparator.comparing((JsonObject one) -> one.getInteger("satisfied"))
-                        .thenComparing(one -> one.getString("similar") != null)
-                        .thenComparing(one -> one.getString("hint") != null))
+    private static JsonObject input(List<Input> lanes) {
+        boolean seen = lanes.stream().anyMatch(Input::seen);
+        Input closest = lanes.stream()
+                .max(Comparator.comparing(Input::satisfied)
+                        .thenComparing(one -> one.similar() != null)
+                        .thenComparing(one -> one.hint() != null))
                 .orElseThrow();
         return new JsonObject()
-                .put("input", closest.getString("input"))
-                .put("negated", closest.getBoolean("negated"))
+                .put("input", closest.input())
+                .put("negated", closest.negated())
                 .put("seen", seen)
-                .put(
-                        "series",
-                        lanes.stream().mapToInt(one -> one.getInteger("series")).sum())
-                .put("fresh", lanes.stream().anyMatch(one -> one.getBoolean("fresh")))
+                .put("series", lanes.stream().mapToInt(Input::series).sum())
+                .put("fresh", lanes.stream().anyMatch(Input::fresh))
                 .put(
                         "last_seen",
                         lanes.stream()
-                                .map(one -> one.getString("last_seen"))
+                                .map(Input::lastSeen)
                                 .filter(Objects::nonNull)
-                                .max(Comparator.comparing(Instant::parse))
+                                .max(Comparator.naturalOrder())
+                                .map(Instant::toString)
                                 .orElse(null))
-                .put("similar", seen ? null : closest.getString("similar"))
-                .put("hint", seen ? null : closest.getString("hint"));
+                .put("similar", seen ? null : closest.similar())
+                .put("hint", seen ? null : closest.hint());
     }
 
     private static JsonArray listed(Set<String> names) {

@@ -6,11 +6,11 @@ import io.tocsin.evaluate.rules.RuleInputs;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Reading;
 import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.platform.json.JsonBinder;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,7 +68,7 @@ public final class RuleInputService {
             Map<String, String> texts = rules.texts();
             JsonArray warnings = LaneQueries.warnings(KeptAlertWarnings.of(monitors, rules));
             running = thread.executeBlocking(
-                    () -> search(inputs(hash, texts), snapshot).put("warnings", warnings), false);
+                    () -> JsonBinder.toJson(search(inputs(hash, texts), snapshot, warnings)), false);
         }
         return running;
     }
@@ -109,45 +110,24 @@ public final class RuleInputService {
         return texts;
     }
 
-    private static JsonObject search(Inputs inputs, Snapshot snapshot) {
+    private static LaneInputs search(Inputs inputs, Snapshot snapshot, JsonArray warnings) {
         Set<String> withTrend = snapshot.withTrend.stream().map(Reading::key).collect(Collectors.toSet());
         InputSearch search = new InputSearch(snapshot.readings, withTrend);
-        JsonObject rules = new JsonObject();
+        Map<String, LaneInputs.Rule> rules = new LinkedHashMap<>();
         // the user's own rules first, as the search for similar names is limited
         List<String> names = inputs.byRule().keySet().stream()
                 .sorted(Comparator.comparing(inputs.shipped()::contains))
                 .toList();
         for (String name : names) {
-            JsonArray found = new JsonArray();
+            List<LaneInputs.Input> found = new ArrayList<>();
             for (RuleInput input : inputs.byRule().get(name)) {
                 // an alert of another system leaves no reading when it ends
                 boolean ended =
                         input.type() == ExternalAlert.class && input.pattern() >= 0 && snapshot.fired.contains(name);
-                found.add(json(input, search.find(input), ended));
+                found.add(LaneInputs.Input.of(input, search.find(input), ended));
             }
-            rules.put(name, JsonObject.of("shipped", inputs.shipped().contains(name), "inputs", found));
+            rules.put(name, new LaneInputs.Rule(inputs.shipped().contains(name), found));
         }
-        return new JsonObject()
-                .put("rule_hash", inputs.hash())
-                .put("since", snapshot.since.toString())
-                .put("clusters", new JsonArray(snapshot.clusters))
-                .put("by_rule", rules);
-    }
-
-    private static JsonObject json(RuleInput input, InputSearch.Result result, boolean seenEarlier) {
-        Instant last = result.found().lastSeen();
-        return new JsonObject()
-                .put("input", input.text())
-                .put("negated", input.negated())
-                .put("pattern", input.pattern())
-                .put("summed", input.summed())
-                .put("seen", result.seen() || seenEarlier)
-                .put("series", result.found().series())
-                .put("fresh", result.found().fresh())
-                .put("last_seen", last == null ? null : last.toString())
-                .put("clusters", new JsonArray(List.copyOf(result.found().clusters())))
-                .put("satisfied", result.satisfied())
-                .put("similar", result.similar())
-                .put("hint", result.hint());
+        return new LaneInputs(inputs.hash(), snapshot.since, snapshot.clusters, rules, warnings);
     }
 }

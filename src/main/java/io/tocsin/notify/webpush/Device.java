@@ -1,8 +1,14 @@
 package io.tocsin.notify.webpush;
 
+import static com.fasterxml.jackson.annotation.JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Sha256;
 import io.tocsin.notify.webpush.PushDevices.Subscription;
+import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.platform.json.Required;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -53,26 +59,56 @@ record Device(Subscription subscription, Instant since, DeviceState state) {
                 URI.create(subscription.endpoint().reveal().trim()));
     }
 
+    /** @param state null if an earlier or a later version has stored the device */
+    private record Shown(
+            String id,
+            String person,
+            String name,
+            String service,
+            @Required Instant createdAt,
+
+            @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+            DeviceState.Kind state,
+
+            Instant stateSince,
+            String problem) {
+        static Shown of(Device one) {
+            return new Shown(
+                    one.id(),
+                    one.person(),
+                    one.name(),
+                    one.service(),
+                    one.since,
+                    one.state.kind(),
+                    one.state.since(),
+                    one.state.problem());
+        }
+    }
+
+    private record Stored(
+            @JsonUnwrapped Shown shown,
+            String endpoint,
+            String p256dh,
+            String auth,
+            String page,
+            @Required boolean inUsersFile,
+            Instant toldAt) {}
+
     /** As the API shows it, without secrets. */
     JsonObject shown() {
-        return new JsonObject()
-                .put("id", id())
-                .put("person", person())
-                .put("name", name())
-                .put("service", service())
-                .put("created_at", since.toString())
-                .mergeIn(state.shown());
+        return JsonBinder.toJson(Shown.of(this));
     }
 
     /** As it is stored, with its secrets. */
     String document() {
-        return shown().put("endpoint", subscription.endpoint().reveal())
-                .put("p256dh", subscription.p256dh().reveal())
-                .put("auth", subscription.auth().reveal())
-                .put("page", subscription.page())
-                .put("in_users_file", subscription.inUsersFile())
-                .mergeIn(state.document())
-                .encode();
+        return JsonBinder.encode(new Stored(
+                Shown.of(this),
+                subscription.endpoint().reveal(),
+                subscription.p256dh().reveal(),
+                subscription.auth().reveal(),
+                subscription.page(),
+                subscription.inUsersFile(),
+                state.toldAt()));
     }
 
     /** What the {@link #document} of each device of a person contains. */
@@ -82,17 +118,20 @@ record Device(Subscription subscription, Instant since, DeviceState state) {
 
     /** The device in a {@link #document}. */
     static Device of(String document) {
-        JsonObject json = new JsonObject(document);
+        Stored stored = JsonBinder.decode(document, Stored.class);
+        Shown shown = stored.shown();
         return new Device(
                 new Subscription(
-                        json.getString("person"),
-                        json.getBoolean("in_users_file"),
-                        json.getString("name"),
-                        json.getString("page"),
-                        Secret.of(json.getString("endpoint")),
-                        Secret.of(json.getString("p256dh")),
-                        Secret.of(json.getString("auth"))),
-                Instant.parse(json.getString("created_at")),
-                DeviceState.of(json));
+                        shown.person(),
+                        stored.inUsersFile(),
+                        shown.name(),
+                        stored.page(),
+                        Secret.of(stored.endpoint()),
+                        Secret.of(stored.p256dh()),
+                        Secret.of(stored.auth())),
+                shown.createdAt(),
+                shown.state() == null
+                        ? DeviceState.UNTESTED
+                        : new DeviceState(shown.state(), shown.stateSince(), shown.problem(), stored.toldAt()));
     }
 }

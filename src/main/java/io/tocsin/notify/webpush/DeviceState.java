@@ -2,10 +2,8 @@ package io.tocsin.notify.webpush;
 
 import io.tocsin.model.Wire;
 import io.tocsin.notify.DeliveryResult;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.stream.Stream;
 
 /**
  * What the push service of a device has answered last.
@@ -49,32 +47,5 @@ record DeviceState(Kind kind, Instant since, String problem, Instant toldAt) {
             return new DeviceState(Kind.FAILING, fails() ? since : now, result.text(), tells ? now : toldAt);
         }
         return this;
-    }
-
-    /** As the API shows it. */
-    JsonObject shown() {
-        return new JsonObject()
-                .put("state", kind.wire())
-                .put("state_since", text(since))
-                .put("problem", problem);
-    }
-
-    /** As it is stored. */
-    JsonObject document() {
-        return shown().put("told_at", text(toldAt));
-    }
-
-    /** The state in a stored device; untested if an earlier version has written that. */
-    static DeviceState of(JsonObject json) {
-        return Stream.of(Kind.values())
-                .filter(kind -> kind.wire().equals(json.getString("state")))
-                .findAny()
-                .map(kind -> new DeviceState(
-                        kind, json.getInstant("state_since"), json.getString("problem"), json.getInstant("told_at")))
-                .orElse(UNTESTED);
-    }
-
-    private static String text(Instant at) {
-        return at == null ? null : at.toString();
     }
 }
