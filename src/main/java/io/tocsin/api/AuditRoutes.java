@@ -1,12 +1,12 @@
 package io.tocsin.api;
 
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
 import io.tocsin.store.kept.AuditLog;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Clock;
@@ -43,29 +43,10 @@ final class AuditRoutes {
     }
 
     private JsonObject page(AuditLog.Query query) {
-        AuditLog.Page page;
         try {
-            page = log.entries(query);
+            return JsonBinder.toJson(log.entries(query));
         } catch (IllegalArgumentException e) {
             throw HttpFault.invalid(e.getMessage());
         }
-        JsonArray entries = new JsonArray();
-        page.entries().forEach(entry -> entries.add(document(entry)));
-        return new JsonObject().put("entries", entries).put("next_cursor", page.next());
-    }
-
-    private static JsonObject document(AuditLog.Entry entry) {
-        return new JsonObject()
-                .put("id", entry.id())
-                .put("at", entry.at().toString())
-                .put("actor", entry.actor())
-                .put("verified", entry.verified())
-                .put("action", entry.action())
-                .put("target", entry.target())
-                .put("outcome", entry.outcome())
-                .put("detail", entry.detail())
-                .put("client", entry.client())
-                .put("request_id", entry.request())
-                .put("member", entry.member());
     }
 }

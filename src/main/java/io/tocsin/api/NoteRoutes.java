@@ -6,6 +6,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Tokens;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
@@ -15,7 +16,6 @@ import io.tocsin.store.History;
 import io.tocsin.store.kept.Note;
 import io.tocsin.store.kept.NoteStore;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Clock;
@@ -151,13 +151,13 @@ final class NoteRoutes {
     }
 
     /** The audit log does not get the text, so that a password that was pasted by mistake can be deleted. */
-    private static JsonObject audited(Caller caller, Note note) {
+    private static NoteResponse audited(Caller caller, Note note) {
         caller.auditDetails(
                 note.alertId(),
                 "note " + note.id()
                         + (note.verdict() == null ? "" : ", " + note.verdict().wire())
                         + (caller.detail() == null ? "" : "; " + caller.detail()));
-        return document(note);
+        return NoteResponse.of(note);
     }
 
     private static <T> Future<T> written(RoutingContext ctx, CompletionStage<T> write) {
@@ -168,19 +168,20 @@ final class NoteRoutes {
         String id = ctx.pathParam("id");
         Responses.send(
                 ctx,
-                reads.read(
-                        () -> ofAlert(AlertRoutes.stored(history, id).alert()).toBuffer()));
+                reads.read(() -> JsonBinder.toJson(
+                                ofAlert(AlertRoutes.stored(history, id).alert()))
+                        .toBuffer()));
     }
 
-    private JsonObject ofAlert(Alert alert) {
+    private NoteResponse.OfAlert ofAlert(Alert alert) {
         List<Note> own = notes.of(alert.id());
         Note previous = notes.previous(alert).orElse(null);
-        return new JsonObject()
-                .put("alert_id", alert.id())
-                .put("verdict", wire(Note.verdictOf(own)))
-                .put("notes", documents(own))
-                .put("previous", previous == null ? null : document(previous))
-                .put("previous_verdict", previous == null ? null : wire(Note.verdictOf(notes.of(previous.alertId()))));
+        return new NoteResponse.OfAlert(
+                alert.id(),
+                Note.verdictOf(own),
+                shown(own),
+                previous == null ? null : NoteResponse.of(previous),
+                previous == null ? null : Note.verdictOf(notes.of(previous.alertId())));
     }
 
     private void list(RoutingContext ctx) {
@@ -191,37 +192,21 @@ final class NoteRoutes {
                 since == null ? null : clock.instant().minus(since),
                 parameters.cursor(),
                 parameters.number("limit", 100, 1, 1000));
-        Responses.send(ctx, reads.read(() -> page(query).toBuffer()));
+        Responses.send(ctx, reads.read(() -> JsonBinder.toJson(page(query)).toBuffer()));
     }
 
-    private JsonObject page(NoteStore.Query query) {
+    private record NotePage(List<NoteResponse> notes, String nextCursor) {}
+
+    private NotePage page(NoteStore.Query query) {
         try {
             NoteStore.Page page = notes.page(query);
-            return new JsonObject().put("notes", documents(page.notes())).put("next_cursor", page.next());
+            return new NotePage(shown(page.notes()), page.next());
         } catch (IllegalArgumentException e) {
             throw HttpFault.invalid(e.getMessage());
         }
     }
 
-    private static JsonArray documents(List<Note> notes) {
-        return new JsonArray(notes.stream().map(NoteRoutes::document).toList());
-    }
-
-    private static JsonObject document(Note note) {
-        return new JsonObject()
-                .put("id", note.id())
-                .put("alert_id", note.alertId())
-                .put("key", note.key().toString())
-                .put("cluster", note.key().cluster())
-                .put("alert_type", note.key().alertType())
-                .put("subject", note.key().subject())
-                .put("created_at", note.at().toString())
-                .put("created_by", note.author())
-                .put("verdict", wire(note.verdict()))
-                .put("message", note.message());
-    }
-
-    private static String wire(Note.Verdict verdict) {
-        return verdict == null ? null : verdict.wire();
+    private static List<NoteResponse> shown(List<Note> notes) {
+        return notes.stream().map(NoteResponse::of).toList();
     }
 }

@@ -1,12 +1,12 @@
 package io.tocsin.report;
 
-import io.tocsin.model.Alert;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
 import io.tocsin.model.TimeText;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.PersonWays;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.store.AlertSummary;
 import io.tocsin.store.DutyLog;
@@ -23,7 +23,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -139,8 +138,7 @@ public final class Reports {
     public Future<Buffer> problems(Period period, ProblemFilter filter, int offset, int limit) {
         return run(() -> {
             Past past = read(period, filter.readsWording());
-            return ReportJson.problems(past, filter.select(past.problems), offset, limit, this::whole)
-                    .toBuffer();
+            return json(ProblemsResponse.of(past, filter.select(past.problems), offset, limit, store));
         });
     }
 
@@ -154,7 +152,7 @@ public final class Reports {
 
     /** The figures of a period as JSON. */
     public Future<Buffer> report(Period period) {
-        return run(() -> ReportJson.report(figures(period), this::whole).toBuffer());
+        return run(() -> json(ReportResponse.of(figures(period), store)));
     }
 
     /** One table of the figures of a period as CSV. */
@@ -185,8 +183,8 @@ public final class Reports {
         return thread.executeBlocking(work, false).onComplete(done -> waiting.decrementAndGet());
     }
 
-    private Map<String, Alert> whole(Collection<String> ids) {
-        return store.summaries().whole(ids);
+    private static Buffer json(Record response) {
+        return JsonBinder.toJson(response).toBuffer();
     }
 
     private Past read(Period period, boolean worded) {

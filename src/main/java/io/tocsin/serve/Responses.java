@@ -5,6 +5,7 @@ import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.platform.call.UnavailableException;
+import io.tocsin.platform.json.JsonBinder;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -45,9 +46,10 @@ public final class Responses {
 
     private Responses() {}
 
-    /** Answers 200 with the result as JSON, or with the error of a failed future. A {@link Buffer} is sent as it is. */
+    /** Answers 200 with the result as JSON, or with the error of a failed future. A record is bound, and a {@link Buffer} is sent as it is. */
     public static void send(RoutingContext ctx, Future<?> answer) {
-        answer.onSuccess(value -> json(
+        answer.map(value -> value instanceof Record ? JsonBinder.toJson(value) : value)
+                .onSuccess(value -> json(
                         ctx,
                         200,
                         value instanceof JsonObject object

@@ -2,11 +2,16 @@ package io.tocsin.cli.alerts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tocsin.api.NoteResponse;
+import io.tocsin.api.NoteResponse.OfAlert;
 import io.tocsin.cli.command.ActorOption;
 import io.tocsin.cli.command.ApiClient;
 import io.tocsin.cli.command.RemoteCommand;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
+import io.tocsin.model.Text;
+import io.tocsin.store.kept.Note;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,7 +60,7 @@ public final class NoteCommand extends RemoteCommand {
         if (adds) {
             add(path);
         } else if (deleted != null) {
-            delete(api().get(path));
+            delete(Json.bind(api().get(path), OfAlert.class));
         } else {
             show(api().get(path));
         }
@@ -66,48 +71,49 @@ public final class NoteCommand extends RemoteCommand {
         ObjectNode body = Json.object().put("created_by", actor.name(terminal));
         Json.putIfSet(body, "message", message);
         Json.putIfSet(body, "verdict", real ? "real" : noise ? "noise" : null);
-        JsonNode note = api().post(path, body);
-        reply.changed(note, real || noise ? "marked as " + Json.text(note, "verdict") : "noted", alertOf(note));
+        JsonNode sent = api().post(path, body);
+        NoteResponse note = Json.bind(sent, NoteResponse.class);
+        reply.changed(sent, real || noise ? "marked as " + note.verdict().wire() : "noted", alertOf(note));
     }
 
-    private void delete(JsonNode ofAlert) {
-        if (!Json.texts(ofAlert.path("notes"), "id").contains(deleted)) {
-            String alert = Json.text(ofAlert, "alert_id");
+    private void delete(OfAlert ofAlert) {
+        if (!ids(ofAlert).contains(deleted)) {
+            String alert = Text.clean(ofAlert.alertId());
             throw Exit.negative(
                     "alert " + alert + " has no note " + deleted + "; ./tocsin note " + alert + " lists its notes");
         }
         JsonNode note = api().delete("/api/v1/notes/" + ApiClient.encode(deleted) + "?deleted_by="
                 + ApiClient.encode(actor.name(terminal)));
-        reply.changed(note, "deleted", "note " + deleted + " of " + alertOf(note));
+        reply.changed(note, "deleted", "note " + deleted + " of " + alertOf(Json.bind(note, NoteResponse.class)));
     }
 
-    private static String alertOf(JsonNode note) {
-        return Json.text(note, "alert_id") + "  " + Json.text(note, "alert_type") + " " + Json.text(note, "subject");
+    private static List<String> ids(OfAlert ofAlert) {
+        return ofAlert.notes().stream().map(NoteResponse::id).toList();
     }
 
-    private void show(JsonNode ofAlert) {
-        reply.print(ofAlert, Json.texts(ofAlert.path("notes"), "id"), () -> {
-            JsonNode previous = ofAlert.path("previous");
-            if (previous.isObject()) {
-                print(
-                        previous,
-                        Json.text(ofAlert, "previous_verdict"),
-                        "on the earlier alert " + Json.text(previous, "alert_id"));
+    private static String alertOf(NoteResponse note) {
+        return note.alertId() + "  " + note.alertType() + " " + note.subject();
+    }
+
+    private void show(JsonNode sent) {
+        OfAlert ofAlert = Json.bind(sent, OfAlert.class);
+        reply.print(sent, ids(ofAlert), () -> {
+            NoteResponse previous = ofAlert.previous();
+            if (previous != null) {
+                print(previous, ofAlert.previousVerdict(), "on the earlier alert " + previous.alertId());
             }
-            ofAlert.path("notes")
-                    .forEach(note -> print(note, Json.text(note, "verdict"), "note " + Json.text(note, "id")));
-            if (ofAlert.path("notes").isEmpty()) {
-                reply.note("alert " + Json.text(ofAlert, "alert_id")
-                        + " has no notes; add one with -m, --real or --noise");
+            ofAlert.notes().forEach(note -> print(note, note.verdict(), "note " + note.id()));
+            if (ofAlert.notes().isEmpty()) {
+                reply.note("alert " + ofAlert.alertId() + " has no notes; add one with -m, --real or --noise");
             }
         });
     }
 
-    private void print(JsonNode note, String verdict, String which) {
-        reply.styled(api().times().minute(Json.text(note, "created_at")) + "  "
-                + reply.ansi().bold(Json.text(note, "created_by"))
-                + (verdict.isEmpty() ? "" : "  marked as " + verdict) + "  "
-                + reply.ansi().faint("(" + which + ")"));
-        note.path("message").asText().lines().forEach(line -> reply.line("    " + line));
+    private void print(NoteResponse note, Note.Verdict verdict, String which) {
+        reply.styled(api().times().minute(note.createdAt()) + "  "
+                + reply.ansi().bold(Text.clean(note.createdBy()))
+                + (verdict == null ? "" : "  marked as " + verdict.wire()) + "  "
+                + reply.ansi().faint("(" + Text.clean(which) + ")"));
+        note.message().lines().forEach(line -> reply.line("    " + line));
     }
 }

@@ -12,10 +12,14 @@ import io.tocsin.cli.output.OpenProblem;
 import io.tocsin.cli.output.Table;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeText;
+import io.tocsin.report.ProblemsResponse;
+import io.tocsin.report.ProblemsResponse.Entry;
+import io.tocsin.report.ProblemsResponse.PastAlert;
+import io.tocsin.report.ReportPeriod;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Lists the problems of a period for {@code alerts --since}, each with its consequences in one line. */
@@ -31,29 +35,34 @@ final class PastProblems {
      * @param filter query parameters, each after {@code &}
      */
     static int list(ApiClient api, Reply reply, String period, String filter, int limit) {
-        ObjectNode answer = (ObjectNode) page(api, period + filter, limit, 0);
-        ArrayNode problems = (ArrayNode) answer.path("problems");
+        ObjectNode sent = (ObjectNode) page(api, period + filter, limit, 0);
+        ProblemsResponse answer = Json.bind(sent, ProblemsResponse.class);
+        List<Entry> problems = new ArrayList<>(answer.problems());
         // the ends as the member has resolved them, so that an alert that fires meanwhile does not shift the pages
-        String fixed = "since=" + Json.text(answer, "since") + "&until=" + Json.text(answer, "until") + filter;
-        JsonNode next = answer.remove("next_offset");
-        while (next.isNumber() && problems.size() < limit) {
-            JsonNode more = page(api, fixed, limit - problems.size(), next.asInt());
-            problems.addAll((ArrayNode) more.path("problems"));
-            next = more.path("next_offset");
+        String fixed =
+                "since=" + answer.period().since() + "&until=" + answer.period().until() + filter;
+        Integer next = answer.nextOffset();
+        while (next != null && problems.size() < limit) {
+            JsonNode page = page(api, fixed, limit - problems.size(), next);
+            ProblemsResponse more = Json.bind(page, ProblemsResponse.class);
+            sent.withArrayProperty("problems").addAll((ArrayNode) page.path("problems"));
+            problems.addAll(more.problems());
+            next = more.nextOffset();
         }
-        reply.print(answer, Json.texts(problems, "id"), () -> print(reply, answer));
-        long total = answer.path("total").asLong();
-        if (answer.hasNonNull("cut_short")) {
-            reply.warn(Json.text(answer, "cut_short"));
+        sent.remove("next_offset");
+        List<String> ids = problems.stream().map(one -> one.cause().id()).toList();
+        reply.print(sent, ids, () -> print(reply, problems, answer.period()));
+        long total = answer.total();
+        if (answer.period().cutShort() != null) {
+            reply.warn(answer.period().cutShort());
         }
         if (total > problems.size()) {
             reply.warn(problems.size() + " of " + Text.counted(total, "problem") + "; --limit " + total + " shows all");
         }
         reply.note((total == 0
                         ? "no problems"
-                        : Text.counted(total, "problem") + " with "
-                                + Text.counted(answer.path("alerts").asLong(), "alert"))
-                + " from " + PeriodOptions.text(answer));
+                        : Text.counted(total, "problem") + " with " + Text.counted(answer.alerts(), "alert"))
+                + " from " + PeriodOptions.text(answer.period()));
         return total == 0 ? Exit.NEGATIVE : 0;
     }
 
@@ -62,21 +71,20 @@ final class PastProblems {
         return api.document(path, PeriodOptions.get(api, path));
     }
 
-    private static void print(Reply reply, JsonNode answer) {
+    private static void print(Reply reply, List<Entry> problems, ReportPeriod period) {
         Table table = new Table("ID", "FIRED", "SEVERITY", "LASTED", "RESPONSE", "PROBLEM");
-        ZoneId zone = ZoneId.of(Json.text(answer, "time_zone"));
-        for (JsonNode problem : answer.path("problems")) {
-            Instant fired = Instant.parse(Json.text(problem, "fired_at"));
+        for (Entry problem : problems) {
+            PastAlert cause = problem.cause();
             table.row(
-                    Json.text(problem, "id"),
-                    PeriodOptions.time(problem, "fired_at", answer),
-                    AlertTable.severity(Json.text(problem, "severity")),
-                    problem.hasNonNull("resolved_at")
-                            ? AlertTable.span(Duration.between(fired, Instant.parse(Json.text(problem, "resolved_at"))))
-                            : "open",
-                    response(problem),
-                    TimeText.in(Json.text(problem, "title"), zone, fired));
-            if (problem.path("consequence_count").asInt() > 0) {
+                    cause.id(),
+                    PeriodOptions.time(cause.firedAt(), period),
+                    AlertTable.severity(cause.severity().wire()),
+                    cause.resolvedAt() == null
+                            ? "open"
+                            : AlertTable.span(Duration.between(cause.firedAt(), cause.resolvedAt())),
+                    response(cause),
+                    TimeText.in(cause.title(), period.timeZone(), cause.firedAt()));
+            if (problem.consequenceCount() > 0) {
                 table.row("", "", "", "", "", consequences(problem));
             }
         }
@@ -90,23 +98,20 @@ final class PastProblems {
         }
     }
 
-    private static String response(JsonNode problem) {
+    private static String response(PastAlert problem) {
         Set<String> words = new LinkedHashSet<>();
-        words.add(
-                problem.hasNonNull("acted_by")
-                        ? Json.text(problem, "acted_by")
-                        : problem.path("silenced").asBoolean() ? "silenced" : "none");
-        problem.path("acknowledged_for_teams_by").forEach(name -> words.add(name.asText()));
-        if (problem.hasNonNull("verdict")) {
-            words.add(Json.text(problem, "verdict"));
+        words.add(problem.actedBy() != null ? problem.actedBy() : problem.silenced() ? "silenced" : "none");
+        words.addAll(problem.acknowledgedForTeamsBy());
+        if (problem.verdict() != null) {
+            words.add(problem.verdict().wire());
         }
         return String.join(", ", words);
     }
 
-    private static String consequences(JsonNode problem) {
+    private static String consequences(Entry problem) {
+        List<String> types =
+                problem.consequences().stream().map(PastAlert::alertType).toList();
         return OpenProblem.foldedLine(
-                problem.path("consequences").valueStream().toList(),
-                problem.path("consequence_count").asInt(),
-                problem.path("silenced").asBoolean());
+                types, problem.consequenceCount(), problem.cause().silenced());
     }
 }

@@ -1,11 +1,9 @@
 package io.tocsin.cli.alerts;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tocsin.cli.command.ApiClient;
 import io.tocsin.cli.output.Exit;
-import io.tocsin.cli.output.Json;
+import io.tocsin.report.ReportPeriod;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import picocli.CommandLine.Option;
@@ -61,17 +59,13 @@ final class PeriodOptions {
     }
 
     /** The period of an answer for people: {@code Mon 21 Dec 2026 00:00 to Mon 28 Dec 2026 00:00 (Europe/Vienna)}. */
-    static String text(JsonNode answer) {
-        return time(answer, "since", answer, DATED) + " to " + time(answer, "until", answer, DATED) + " ("
-                + Json.text(answer, "time_zone") + ")";
+    static String text(ReportPeriod period) {
+        return DATED.format(period.since().atZone(period.timeZone())) + " to "
+                + DATED.format(period.until().atZone(period.timeZone())) + " (" + period.timeZone() + ")";
     }
 
     /** An instant of an answer in the zone of its period: {@code Sat 26 Dec 03:12}. */
-    static String time(JsonNode owner, String field, JsonNode answer) {
-        return time(owner, field, answer, SHORT);
-    }
-
-    private static String time(JsonNode owner, String field, JsonNode answer, DateTimeFormatter format) {
-        return format.format(Instant.parse(Json.text(owner, field)).atZone(ZoneId.of(Json.text(answer, "time_zone"))));
+    static String time(Instant at, ReportPeriod period) {
+        return SHORT.format(at.atZone(period.timeZone()));
     }
 }

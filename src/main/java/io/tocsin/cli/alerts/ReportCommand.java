@@ -7,10 +7,13 @@ import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.Table;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeText;
-import java.time.Instant;
-import java.time.ZoneId;
+import io.tocsin.report.ReportResponse;
+import io.tocsin.report.ReportResponse.InterruptionEntry;
+import io.tocsin.report.ReportResponse.Noise;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,10 +56,11 @@ public final class ReportCommand extends RemoteCommand {
             return 0;
         }
         String path = "/api/v1/report?" + query;
-        JsonNode report = api().document(path, PeriodOptions.get(api(), path));
-        reply.print(() -> report, () -> print(report));
-        if (report.hasNonNull("cut_short")) {
-            reply.warn(Json.text(report, "cut_short"));
+        JsonNode sent = api().document(path, PeriodOptions.get(api(), path));
+        ReportResponse report = Json.bind(sent, ReportResponse.class);
+        reply.print(() -> sent, () -> print(report));
+        if (report.period().cutShort() != null) {
+            reply.warn(report.period().cutShort());
         }
         return 0;
     }
@@ -72,22 +76,19 @@ public final class ReportCommand extends RemoteCommand {
         terminal.out().print(PeriodOptions.get(api(), path + query).body());
     }
 
-    private void print(JsonNode report) {
-        JsonNode totals = report.path("totals");
-        reply.styled(reply.ansi().bold(Text.clean(PeriodOptions.text(report))));
-        long silenced = totals.path("silenced").asLong();
-        reply.line(counted(totals, "problems", "problem") + (silenced == 0 ? "" : " (" + silenced + " silenced)") + ", "
-                + counted(totals, "alerts", "alert") + ", " + counted(totals, "messages", "message") + " sent");
+    private void print(ReportResponse report) {
+        ReportResponse.Totals totals = report.totals();
+        reply.styled(reply.ansi().bold(Text.clean(PeriodOptions.text(report.period()))));
+        long silenced = totals.silenced();
+        reply.line(Text.counted(totals.problems(), "problem") + (silenced == 0 ? "" : " (" + silenced + " silenced)")
+                + ", " + Text.counted(totals.alerts(), "alert") + ", " + Text.counted(totals.messages(), "message")
+                + " sent");
         people(report);
         offHours(report);
         noise(report);
-        if (!period.isSet() && totals.path("problems").asLong() == 0) {
+        if (!period.isSet() && totals.problems() == 0) {
             reply.note("That was last week; for the last seven days, run ./tocsin report --since 7d");
         }
-    }
-
-    private static String counted(JsonNode totals, String field, String thing) {
-        return Text.counted(totals.path(field).asLong(), thing);
     }
 
     private void heading(String text) {
@@ -95,29 +96,24 @@ public final class ReportCommand extends RemoteCommand {
         reply.styled(reply.ansi().bold(text));
     }
 
-    private void people(JsonNode report) {
+    private void people(ReportResponse report) {
         heading("Who was woken");
-        boolean partly = report.hasNonNull("recorded_since")
-                && Instant.parse(Json.text(report, "recorded_since"))
-                        .isAfter(Instant.parse(Json.text(report, "since")));
+        boolean partly = report.recordedSince() != null
+                && report.recordedSince().isAfter(report.period().since());
         if (partly) {
             reply.line("Messages and hours on call are recorded since "
-                    + PeriodOptions.time(report, "recorded_since", report) + ".");
+                    + PeriodOptions.time(report.recordedSince(), report.period()) + ".");
         }
         Table table = new Table("PERSON", "ON CALL", "INTERRUPTED", "AT NIGHT", "AT WEEKEND", "MESSAGES");
-        for (JsonNode person : report.path("people")) {
+        for (ReportResponse.Person person : report.people()) {
             List<String> methods = new ArrayList<>();
-            person.path("by_method")
-                    .properties()
-                    .forEach(one -> methods.add(one.getValue().asInt() + " " + one.getKey()));
-            table.row(
-                    Json.text(person, "name"),
-                    person.path("is_person").asBoolean()
-                            ? Text.number(person.path("hours_on_call").asDouble()) + " h"
-                            : "-",
-                    Json.text(person, "interruptions"),
-                    Json.text(person, "at_night"),
-                    Json.text(person, "at_weekend"),
+            person.byMethod().forEach((method, count) -> methods.add(count + " " + method));
+            table.rowOf(
+                    person.name(),
+                    person.isPerson() ? Text.number(person.hoursOnCall()) + " h" : "-",
+                    person.interruptions(),
+                    person.atNight(),
+                    person.atWeekend(),
                     methods.isEmpty() ? "none" : String.join(", ", methods));
         }
         if (!table.isEmpty()) {
@@ -128,76 +124,74 @@ public final class ReportCommand extends RemoteCommand {
         }
     }
 
-    private void offHours(JsonNode report) {
-        List<JsonNode> all = new ArrayList<>();
-        report.path("interruptions").forEach(all::add);
-        all.removeIf(
-                one -> !one.path("night").asBoolean() && !one.path("weekend").asBoolean());
+    private void offHours(ReportResponse report) {
+        List<InterruptionEntry> all = report.interruptions().stream()
+                .filter(one -> one.night() || one.weekend())
+                .toList();
         if (all.isEmpty()) {
             return;
         }
         heading("At night and at the weekend"
                 + (all.size() > MOST_ROWS ? " (the latest " + MOST_ROWS + "; --csv messages has all)" : ""));
         Table table = new Table("TIME", "PERSON", "WHEN", "BY", "ALERT");
-        for (JsonNode one : all.subList(0, Math.min(MOST_ROWS, all.size()))) {
-            boolean night = one.path("night").asBoolean();
-            int more = one.path("alert_count").asInt() - 1;
-            String title = TimeText.in(
-                    Json.text(one.path("alerts").path(0), "title"),
-                    ZoneId.of(Json.text(report, "time_zone")),
-                    Instant.parse(Json.text(one, "at")));
-            table.row(
-                    PeriodOptions.time(one, "at", report),
-                    Json.text(one, "name"),
-                    !night ? "weekend" : one.path("weekend").asBoolean() ? "weekend night" : "night",
-                    String.join(
-                            ", ",
-                            Json.texts(one.path("pages"), "method").stream()
-                                    .distinct()
-                                    .toList()),
+        for (InterruptionEntry one : all.subList(0, Math.min(MOST_ROWS, all.size()))) {
+            boolean night = one.night();
+            int more = one.alertCount() - 1;
+            String title = one.alerts().isEmpty()
+                    ? ""
+                    : TimeText.in(
+                            one.alerts().getFirst().title(), report.period().timeZone(), one.at());
+            table.rowOf(
+                    PeriodOptions.time(one.at(), report.period()),
+                    one.name(),
+                    !night ? "weekend" : one.weekend() ? "weekend night" : "night",
+                    one.pages().stream()
+                            .map(ReportResponse.PageEntry::method)
+                            .distinct()
+                            .collect(Collectors.joining(", ")),
                     title + (more > 0 ? " and " + more + " more" : ""));
         }
         reply.table(table);
     }
 
-    private void noise(JsonNode report) {
-        List<JsonNode> types = new ArrayList<>();
-        report.path("noise").forEach(types::add);
-        types.removeIf(type -> type.path("problems").asInt() == 0);
+    private void noise(ReportResponse report) {
+        List<Noise> types =
+                report.noise().stream().filter(type -> type.problems() > 0).toList();
         if (types.isEmpty()) {
             return;
         }
         heading("What is noise" + (types.size() > MOST_ROWS ? " (the first " + MOST_ROWS + "; --csv has all)" : ""));
         Table table = new Table("TYPE", "PROBLEMS", "PAGED", "AT NIGHT", "ENDED ALONE", "NOBODY ACTED", "MARKED");
-        for (JsonNode type : types.subList(0, Math.min(MOST_ROWS, types.size()))) {
-            table.row(
-                    Text.cut(Json.text(type, "alert_type"), 40),
-                    Json.text(type, "problems"),
-                    Json.text(type, "paged"),
-                    Json.text(type, "paged_at_night"),
-                    Json.text(type, "ended_by_itself"),
-                    Json.text(type, "nobody_acted"),
+        for (Noise type : types.subList(0, Math.min(MOST_ROWS, types.size()))) {
+            table.rowOf(
+                    Text.cut(Text.clean(type.alertType()), 40),
+                    type.problems(),
+                    type.paged(),
+                    type.pagedAtNight(),
+                    type.endedByItself(),
+                    type.nobodyActed(),
                     verdicts(type));
         }
         reply.table(table);
-        if (report.hasNonNull("fix_first")) {
-            heading("Fix first: " + Text.clean(Json.text(report.path("fix_first"), "alert_type")));
-            reply.line(Json.text(report.path("fix_first"), "because"));
-            JsonNode first = report.path("noise").path(0);
+        if (report.fixFirst() != null) {
+            heading("Fix first: " + Text.clean(report.fixFirst().alertType()));
+            reply.line(report.fixFirst().because());
+            Noise first = report.noise().getFirst();
             reply.line(
-                    first.hasNonNull("tune")
-                            ? "To find a better threshold, run " + Json.text(first, "tune")
+                    first.tune() != null
+                            ? "To find a better threshold, run " + first.tune()
                             : "No threshold of Tocsin decides on it, so change it where it is raised, such as in its Prometheus rule.");
         }
     }
 
-    private static String verdicts(JsonNode type) {
-        List<String> verdicts = new ArrayList<>();
-        for (String verdict : List.of("noise", "real")) {
-            if (type.path("marked_" + verdict).asInt() > 0) {
-                verdicts.add(Json.text(type, "marked_" + verdict) + " " + verdict);
-            }
+    private static String verdicts(Noise type) {
+        StringJoiner verdicts = new StringJoiner(", ").setEmptyValue("-");
+        if (type.markedNoise() > 0) {
+            verdicts.add(type.markedNoise() + " noise");
         }
-        return verdicts.isEmpty() ? "-" : String.join(", ", verdicts);
+        if (type.markedReal() > 0) {
+            verdicts.add(type.markedReal() + " real");
+        }
+        return verdicts.toString();
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.model.Text;
+import io.tocsin.platform.json.JsonBinder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,6 +19,20 @@ public final class Json {
     /** Reads a text as a tree, and throws if it is not JSON. */
     public static JsonNode parse(String text) throws JsonProcessingException {
         return MAPPER.readTree(text);
+    }
+
+    /**
+     * Reads a response as the record that its route has written. Its texts may have control characters.
+     *
+     * @throws Exit if it does not fit
+     */
+    public static <T> T bind(JsonNode response, Class<T> type) {
+        try {
+            return JsonBinder.fromJson(response, type);
+        } catch (IllegalArgumentException misfit) {
+            throw Exit.failure("the response has an unknown form (" + Text.clean(misfit.getMessage())
+                    + "); does the member run another version of Tocsin?");
+        }
     }
 
     /** A new, empty object. */

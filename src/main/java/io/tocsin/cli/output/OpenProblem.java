@@ -14,7 +14,6 @@ import io.tocsin.store.ProblemFolding;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -113,7 +112,7 @@ public record OpenProblem(JsonNode alert, List<JsonNode> consequences) {
         if (!others.isEmpty()) {
             boolean silenced =
                     others.stream().allMatch(one -> AlertTable.suppressed(one).equals("silenced"));
-            lines.add(foldedLine(others, others.size(), silenced));
+            lines.add(foldedLine(Json.texts(others, "alert_type"), others.size(), silenced));
         }
         return lines;
     }
@@ -159,10 +158,10 @@ public record OpenProblem(JsonNode alert, List<JsonNode> consequences) {
         return AlertJson.decode(new JsonObject(alert.toString()));
     }
 
-    /** @param count how many there are, of which only some may be listed */
-    public static String foldedLine(Collection<JsonNode> listed, int count, boolean silenced) {
+    /** @param count how many there are, of which only some may have their type listed */
+    public static String foldedLine(List<String> listed, int count, boolean silenced) {
         Map<String, Integer> types = new TreeMap<>();
-        listed.forEach(one -> types.merge(Json.text(one, "alert_type"), 1, Integer::sum));
+        listed.forEach(type -> types.merge(type, 1, Integer::sum));
         return "└ " + Text.counted(count, silenced ? "more silenced alert" : "consequence") + ": "
                 + types.entrySet().stream()
                         .map(type -> type.getValue() == 1 ? type.getKey() : type.getValue() + " " + type.getKey())

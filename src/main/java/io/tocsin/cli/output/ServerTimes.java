@@ -40,6 +40,11 @@ public record ServerTimes(ZoneId zone) {
         return format(MINUTE, instant);
     }
 
+    /** The same; a dash for null. */
+    public String minute(Instant at) {
+        return at == null ? "-" : MINUTE.format(at.atZone(zone));
+    }
+
     /** {@code 2026-12-28 09:00:05 CET} */
     public String second(String instant) {
         return format(SECOND, instant);

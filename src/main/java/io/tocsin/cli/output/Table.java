@@ -4,7 +4,9 @@ import io.tocsin.model.Text;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Aligns rows in columns. */
 public final class Table {
@@ -24,6 +26,11 @@ public final class Table {
         List<String> row = new ArrayList<>(List.of(cells));
         row.replaceAll(Text::clean);
         rows.add(row);
+    }
+
+    /** The same for values of any type, with a dash for null. */
+    public void rowOf(Object... values) {
+        row(Stream.of(values).map(value -> Objects.toString(value, "-")).toArray(String[]::new));
     }
 
     /** Whether there is no row below the header. */

@@ -1,5 +1,6 @@
 package io.tocsin.store.kept;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -64,7 +65,7 @@ public interface AuditLog {
             String outcome,
             String detail,
             String client,
-            String request,
+            @JsonProperty("request_id") String request,
             String member) {}
 
     /**
@@ -81,5 +82,7 @@ public interface AuditLog {
      *
      * @param next the cursor of the next page; null on the last
      */
-    record Page(List<Entry> entries, String next) {}
+    record Page(
+            List<Entry> entries,
+            @JsonProperty("next_cursor") String next) {}
 }
