@@ -20,6 +20,9 @@ import org.junit.jupiter.params.provider.FieldSource;
 class ReleasedRulesTest {
     private static final List<String> OLDER = Releases.olderSince("0.1.0");
 
+    /** The oldest release from which the manual has upgrade steps. */
+    private static final String OLDEST_WITH_STEPS = "0.2.0";
+
     /** The cases that expect a flapping critical alert not to escalate. */
     private static final List<String> FLAPPING = Stream.of(
                     "an hour of 40 s down and 40 s up is notified four times, and once when it is stable",
@@ -71,9 +74,11 @@ class ReleasedRulesTest {
             }
         }
         assertThat(failed).containsExactlyInAnyOrderElementsOf(CORRECTED.getOrDefault(release, List.of()));
-        String steps =
-                Files.readString(Path.of("docs/operations/upgrade-steps.md")).replaceAll("\\s+", " ");
-        assertThat(failed).allSatisfy(one -> assertThat(steps).contains(one.split(": ", 2)));
+        if (Releases.ALL.indexOf(release) >= Releases.ALL.indexOf(OLDEST_WITH_STEPS)) {
+            String steps = Files.readString(Path.of("docs/operations/upgrade-steps.md"))
+                    .replaceAll("\\s+", " ");
+            assertThat(failed).allSatisfy(one -> assertThat(steps).contains(one.split(": ", 2)));
+        }
     }
 
     @Test

@@ -13,14 +13,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The step of the upgrade page that keeps the default route to PagerDuty in force beside a routing table. */
+/** The manual's way to keep the default route to PagerDuty in force beside a routing table. */
 class RuleBesideATableTest {
     @TempDir
     Path folder;
 
     @Test
     void pagerDutyIsNotifiedOnceTheAnnotationIsSwitchedOff() throws IOException {
-        assertThat(PackagedJar.PROJECT.resolve("docs/operations/upgrade-steps.md"))
+        assertThat(PackagedJar.PROJECT.resolve("docs/reference/routing.md"))
                 .content()
                 .contains("write `@fallback(false)`");
         Path rules = Files.createDirectories(folder.resolve("rules"));
