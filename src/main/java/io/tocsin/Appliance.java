@@ -79,7 +79,6 @@ import io.tocsin.serve.Routes;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.LeaseHolder;
-import io.tocsin.store.OlderMembers;
 import io.tocsin.store.SqlStore;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreUpkeep;
@@ -384,7 +383,6 @@ public final class Appliance implements AutoCloseable {
                         .map(CheckInSettings::labelsWithPlace)
                         .toList(),
                 members.setupDifferences(),
-                members.withoutSetup(),
                 present.watchdog() != null);
     }
 
@@ -503,7 +501,6 @@ public final class Appliance implements AutoCloseable {
                         store.documents(QueryVerticle.DOCUMENTS),
                         store.documents(WebhookAddresses.DOCUMENTS)),
                 probeHistory,
-                OlderMembers.of(store, members.ownership()),
                 ports.targets(),
                 capacity.forCollectors(),
                 problems::report,
@@ -521,7 +518,6 @@ public final class Appliance implements AutoCloseable {
         Commands commands = ports.monitor().commands().caller(Duration.ofMinutes(2));
         return new WebhookVerticle.Member(
                 message -> commands.execute(new Command.Posted(Head.DEFAULT_CLUSTER, message)),
-                OlderMembers.of(store, members.ownership()),
                 store::isTemporary,
                 () -> reconfiguration.inForce().link());
     }

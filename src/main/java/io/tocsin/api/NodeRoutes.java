@@ -57,12 +57,11 @@ final class NodeRoutes {
                 }
             }
             return Future.join(List.copyOf(answers.values()))
-                    .transform(any -> Future.succeededFuture(merge(answers, field, node)));
+                    .transform(any -> Future.succeededFuture(merge(answers, field)));
         }));
     }
 
-    /** An owner of an earlier release has no checks in its answer, and answers with all nodes. */
-    private static JsonObject merge(Map<String, Future<JsonObject>> answers, String field, String node) {
+    private static JsonObject merge(Map<String, Future<JsonObject>> answers, String field) {
         JsonArray entries = new JsonArray();
         JsonArray unavailable = new JsonArray();
         int omitted = 0;
@@ -75,9 +74,6 @@ final class NodeRoutes {
             }
             for (int i = 0; i < found.size(); i++) {
                 JsonObject entry = found.getJsonObject(i);
-                if (node != null && !node.equals(entry.getString("node"))) {
-                    continue;
-                }
                 if (entries.size() < MAX_ENTRIES) {
                     entries.add(entry.put("cluster", cluster.getKey()));
                 } else {

@@ -17,9 +17,8 @@ import java.util.Arrays;
  * @param state starting, ready, ailing or draining
  * @param shared whether other members can reach its store
  * @param since when the member started, by its own clock
- * @param outvoted whether it has seen that members with other rules own the clusters; null if its release does not say so
- * @param sharesWork whether its release makes and heeds {@link ReachStatement}s
- * @param setup null while it starts, and if its release has none. It is an entry of its own, as earlier releases ignore a long announcement
+ * @param outvoted whether it has seen that members with other rules own the clusters
+ * @param setup null while it starts. It is an entry of its own, as an announcement has a limited length
  */
 record Announcement(
         String place,
@@ -30,8 +29,7 @@ record Announcement(
         MemberState state,
         boolean shared,
         Instant since,
-        Boolean outvoted,
-        boolean sharesWork,
+        boolean outvoted,
         MemberSetup setup) {
     /** The longest text that is parsed, in characters. */
     static final int MAX_LENGTH = 4096;
@@ -55,22 +53,19 @@ record Announcement(
             MemberState state,
             boolean shared,
             Instant since) {
-        this(place, node, name, version, ruleHash, state, shared, since, false, true, null);
+        this(place, node, name, version, ruleHash, state, shared, since, false, null);
     }
 
     Announcement with(String ruleHash, MemberState state) {
-        return new Announcement(
-                place, node, name, version, ruleHash, state, shared, since, outvoted, sharesWork, setup);
+        return new Announcement(place, node, name, version, ruleHash, state, shared, since, outvoted, setup);
     }
 
     Announcement withOutvoted(boolean outvoted) {
-        return new Announcement(
-                place, node, name, version, ruleHash, state, shared, since, outvoted, sharesWork, setup);
+        return new Announcement(place, node, name, version, ruleHash, state, shared, since, outvoted, setup);
     }
 
     Announcement with(MemberSetup other) {
-        return new Announcement(
-                place, node, name, version, ruleHash, state, shared, since, outvoted, sharesWork, other);
+        return new Announcement(place, node, name, version, ruleHash, state, shared, since, outvoted, other);
     }
 
     String toJson() {
@@ -84,7 +79,8 @@ record Announcement(
                 .put("shared", shared)
                 .put("since", since.toString())
                 .put("outvoted", outvoted)
-                .put("shares_work", sharesWork)
+                // a member of 0.4.0 moves no work while another does not say this
+                .put("shares_work", true)
                 .encode();
     }
 
@@ -115,8 +111,7 @@ record Announcement(
                     state(DepartedMembers.field(json, "state")),
                     json.getBoolean("shared", false),
                     Instant.parse(DepartedMembers.field(json, "since")),
-                    json.getBoolean("outvoted"),
-                    json.getBoolean("shares_work", false),
+                    json.getBoolean("outvoted", false),
                     null);
         } catch (DecodeException | ClassCastException | DateTimeException e) {
             throw new Unusable("shape");

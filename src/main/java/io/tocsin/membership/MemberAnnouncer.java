@@ -130,8 +130,7 @@ final class MemberAnnouncer implements MembershipListener, AutoCloseable {
     }
 
     /**
-     * Whether the announcement or the clock of an older member is not known here yet. Members of version 0.1.0 are not
-     * recognised.
+     * Whether the announcement or the clock of an older member is not known here yet.
      */
     boolean awaitsOlderMember() {
         Set<String> known = view.members().stream()
@@ -219,7 +218,6 @@ final class MemberAnnouncer implements MembershipListener, AutoCloseable {
                     seen.foreign(),
                     seen.departed(),
                     seen.outvoted(),
-                    seen.older(),
                     seen.setups());
             announceWhetherOutvoted();
             publishDeparted();

@@ -137,7 +137,7 @@ final class MemberSession {
     private void shareWorkEverySecond(StatementExchange statements) {
         vertx.setTimer(1000, due -> {
             shareWorkEverySecond(statements);
-            statements.ask(ownership.shareWork(announcer.view()));
+            statements.ask(ownership.shareWork());
         });
     }
 

@@ -40,7 +40,6 @@ final class MemberTable {
      * @param foreign all other processes
      * @param departed members that left or were lost
      * @param outvoted the places of the members that lose a tie between rules; see {@link Placement#leadingRules}
-     * @param older the places of the members whose release moves no work away from a member that runs
      * @param setups by place, those of the members that take part and have announced one, the oldest first
      */
     record View(
@@ -48,7 +47,6 @@ final class MemberTable {
             List<MemberView> foreign,
             List<MemberView> departed,
             Set<String> outvoted,
-            Set<String> older,
             Map<String, MemberSetup> setups) {
         static final View EMPTY = new View(List.of(), List.of(), List.of());
 
@@ -57,11 +55,10 @@ final class MemberTable {
             foreign = List.copyOf(foreign);
             departed = List.copyOf(departed);
             outvoted = Set.copyOf(outvoted);
-            older = Set.copyOf(older);
         }
 
         View(List<MemberView> members, List<MemberView> foreign, List<MemberView> departed) {
-            this(members, foreign, departed, Set.of(), Set.of(), Map.of());
+            this(members, foreign, departed, Set.of(), Map.of());
         }
 
         /** Members, then foreign processes, then departed members. */
@@ -110,7 +107,7 @@ final class MemberTable {
         announcements = current;
         departedMembers.addUnknown(others);
         departedMembers.forget(ours, now);
-        return new View(ours, foreign, departedMembers.all(), outvoted(), older(), setups());
+        return new View(ours, foreign, departedMembers.all(), outvoted(), setups());
     }
 
     private Map<String, MemberSetup> setups() {
@@ -128,18 +125,7 @@ final class MemberTable {
         return read.setup() == null && last != null ? read.with(last.setup()) : read;
     }
 
-    private Set<String> older() {
-        return announcements.values().stream()
-                .filter(one -> !one.sharesWork())
-                .map(Announcement::place)
-                .collect(Collectors.toSet());
-    }
-
-    /** Empty beside a member whose release knows nothing of this, because all members must choose the same owners. */
     private Set<String> outvoted() {
-        if (announcements.values().stream().anyMatch(one -> one.outvoted() == null)) {
-            return Set.of();
-        }
         return announcements.values().stream()
                 .filter(Announcement::outvoted)
                 .map(Announcement::place)

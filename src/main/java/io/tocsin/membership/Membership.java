@@ -295,19 +295,7 @@ public final class Membership {
                 .otherwiseEmpty();
     }
 
-    /** {@code host:port} of the ready members that announce no setup, as those of 0.3.0 and before do not. */
-    public List<String> withoutSetup() {
-        return session == null
-                ? List.of()
-                : members().stream()
-                        .filter(one -> one.state() == MemberState.READY)
-                        .map(MemberView::place)
-                        .filter(place ->
-                                !place.equals(address) && !session.setups().containsKey(place))
-                        .toList();
-    }
-
-    /** The members whose configuration differs. One of an earlier release announces none, and is left out. */
+    /** The members whose configuration differs. */
     public List<SetupDifference> setupDifferences() {
         return session == null ? List.of() : SetupDifference.among(session.setups());
     }

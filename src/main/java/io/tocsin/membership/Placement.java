@@ -82,8 +82,8 @@ final class Placement {
     }
 
     /**
-     * The same if members have announced their setups. These count only if all have one, because a member of an earlier release must
-     * choose the same owners and senders.
+     * The same if members have announced their setups. These count only if all have one, because a setup may arrive later than
+     * its member.
      */
     static Placement of(List<Candidate> oldestFirst, Set<String> outvoted, Map<String, MemberSetup> announced) {
         List<Candidate> ready = withOneStore(in(MemberState.READY, oldestFirst));

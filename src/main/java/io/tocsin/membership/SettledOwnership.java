@@ -114,12 +114,12 @@ final class SettledOwnership implements Ownership {
      *
      * @return the members to ask for their statements
      */
-    Set<String> shareWork(MemberTable.View view) {
+    Set<String> shareWork() {
         Placement placement = current;
-        if (sharing.nextRound(placement, view.older())) {
+        if (sharing.nextRound(placement)) {
             scheduler.schedule(Duration.ZERO, () -> listeners.forEach(Runnable::run));
         }
-        return sharing.asked(placement, view.older());
+        return sharing.asked(placement);
     }
 
     /** Whether the ownership in force follows from this setup of this member. Any thread. */

@@ -62,7 +62,6 @@ public final class WorkSharing {
     private int unreachedRounds;
     private volatile boolean several;
     private volatile boolean hasOthers;
-    private volatile boolean besideOlder;
     private volatile boolean awaitsTakeover;
     private volatile ReachStatement own = ReachStatement.NONE;
     private volatile Map<String, ReachStatement> inForce = Map.of();
@@ -139,10 +138,10 @@ public final class WorkSharing {
      * The observer for the health checks of this member. Several members are one observer, also while only one of them runs, as a
      * member's share of the targets says nothing about a network.
      *
-     * @param host the name of this member, which applies if it is the only one or an earlier release takes part
+     * @param host the name of this member, which applies if it is the only one
      */
     public String observer(String host) {
-        return several && !besideOlder ? COMMON_OBSERVER : host;
+        return several ? COMMON_OBSERVER : host;
     }
 
     /** Whether this process is one of several members, even if the others do not run at present. */
@@ -199,14 +198,12 @@ public final class WorkSharing {
     /**
      * Lets a second pass.
      *
-     * @param older the members of an earlier release, which make no statements and heed none
      * @return whether work may have moved
      */
-    synchronized boolean nextRound(Placement placement, Set<String> older) {
-        Set<String> others = asked(placement, older);
+    synchronized boolean nextRound(Placement placement) {
+        Set<String> others = asked(placement);
         hasOthers = !others.isEmpty();
         several |= hasOthers;
-        besideOlder = !older.isEmpty();
         links.nextRound(others);
         if (hasOthers && !storeWorks.getAsBoolean()) {
             trials.suspect(ReachStatement.STORE);
@@ -219,18 +216,16 @@ public final class WorkSharing {
         all.put(self, own);
 
         Map<String, ReachStatement> before = inForce;
-        inForce =
-                besideOlder || all.values().stream().noneMatch(ReachStatement::movesWork) ? Map.of() : Map.copyOf(all);
-        awaitsTakeover = grace.nextRound(
-                !besideOlder && links.anyIsLate() && offersReadings(), !besideOlder && isContradicted(all));
+        inForce = all.values().stream().noneMatch(ReachStatement::movesWork) ? Map.of() : Map.copyOf(all);
+        awaitsTakeover = grace.nextRound(links.anyIsLate() && offersReadings(), isContradicted(all));
         updateProblem(new WorkPlacement(placement, all));
         return !inForce.equals(before);
     }
 
     /** The other members whose statements this one needs. */
-    Set<String> asked(Placement placement, Set<String> older) {
+    Set<String> asked(Placement placement) {
         return placement.members().stream()
-                .filter(member -> !member.equals(self) && !older.contains(member))
+                .filter(member -> !member.equals(self))
                 .collect(Collectors.toSet());
     }
 
@@ -340,12 +335,7 @@ public final class WorkSharing {
     }
 
     private String outcome(boolean undone) {
-        if (!undone) {
-            return "others do that work for now";
-        }
-        return besideOlder
-                ? "no member takes that work over while one of an earlier release takes part"
-                : "no member has taken that work over";
+        return undone ? "no member has taken that work over" : "others do that work for now";
     }
 
     private void logLinks(Set<String> cut) {

@@ -31,9 +31,6 @@ public final class MatcherSet {
     @Limit("matchers of a silence")
     private static final int MAX_MATCHERS = 32;
 
-    private static final long OLDER_MAX_SIZE = 50_000;
-    private static final Pattern COUNT = Pattern.compile("\\{(\\d{1,9})(?:,(\\d{1,9})?)?}");
-
     private static final Pattern WORDS = Pattern.compile("[\\w-]++(?:\\|[\\w-]++)*+");
 
     /** Alternatives that are plain texts, such as {@code db\.eu|db\.us}. */
@@ -128,23 +125,6 @@ public final class MatcherSet {
                         matcher.isRegex() && !TEXTS.matcher(matcher.value()).matches())
                 .mapToLong(matcher -> BoundedRegex.size(matcher.value()))
                 .sum();
-    }
-
-    /**
-     * Whether a matcher has an expression that is accepted only since repetitions in a row are added up, such as that of a UUID. An
-     * older member that finds one in a stored silence stops updating all of its silences.
-     */
-    public static boolean needsCurrentVersion(List<LabelMatcher> matchers) {
-        return matchers.stream()
-                .anyMatch(matcher -> matcher.isRegex() && productOfCounts(matcher.value()) > OLDER_MAX_SIZE);
-    }
-
-    /** The length of an expression times all of its counts, nested or not, which is how older members measure it. */
-    private static double productOfCounts(String expression) {
-        return COUNT.matcher(expression)
-                .results()
-                .mapToDouble(count -> Math.max(1, Long.parseLong(count.group(count.group(2) == null ? 1 : 2))))
-                .reduce(expression.length(), (size, times) -> size * times);
     }
 
     private static Compiled compile(LabelMatcher matcher) {

@@ -20,7 +20,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Objects;
 
@@ -31,7 +30,7 @@ final class CoalescedWriter {
                 acknowledged_at, resolved_at, updated_at, revision, life, rule_hash, fired_by, muted, document, tracking,
                 because, packed, message, other_rules, normal_since, unreported, summary_revision, suppression,
                 suppressed_by, acted_by, labels)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, '', '', '', ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             ON CONFLICT (id) DO UPDATE SET
                 subject = excluded.subject, node = excluded.node, severity = excluded.severity, state = excluded.state,
                 began_at = excluded.began_at, fired_at = excluded.fired_at,
@@ -88,13 +87,12 @@ final class CoalescedWriter {
     private final PackedLife packed = new PackedLife();
 
     void write(Connection connection, CoalescedWrites writes) throws SQLException {
-        Map<Alert, String> documents = new IdentityHashMap<>();
         discard(connection, writes);
         copyAlertToWaiting(connection, writes);
-        alerts(connection, writes, documents);
+        alerts(connection, writes);
         forget(connection, writes);
         lives(connection, writes);
-        notifications(connection, writes, documents);
+        notifications(connection, writes);
         sources(connection, writes);
         ReadingRows.write(connection, writes.readings);
         diagnostics(connection, writes);
@@ -119,7 +117,7 @@ final class CoalescedWriter {
         }
     }
 
-    private void alerts(Connection connection, CoalescedWrites writes, Map<Alert, String> documents)
+    private void alerts(Connection connection, CoalescedWrites writes)
             throws SQLException {
         if (writes.alerts.isEmpty()) {
             return;
@@ -128,7 +126,7 @@ final class CoalescedWriter {
                 StatementBatch transitions = new StatementBatch(connection, TRANSITION)) {
             for (CoalescedWrites.AlertRow row : writes.alerts.values()) {
                 if (row.life != null) {
-                    alert(alerts, row.life, writes.packed ? row.packed : null, documents);
+                    alert(alerts, row.life, row.packed == null ? packed.pack(row.life) : row.packed);
                 }
             }
             alerts.execute();
@@ -152,7 +150,7 @@ final class CoalescedWriter {
         }
     }
 
-    private void alert(StatementBatch batch, Life life, byte[] bytes, Map<Alert, String> documents)
+    private static void alert(StatementBatch batch, Life life, byte[] bytes)
             throws SQLException {
         Alert alert = life.alert();
         Ack ack = alert.teamAcks().given().stream()
@@ -180,12 +178,9 @@ final class CoalescedWriter {
                 alert.ruleHash(),
                 alert.firedAt() == null ? null : NameColumn.joined(NameColumn.rules(alert)),
                 life.mutes() ? 1 : 0,
-                bytes != null ? "" : documents.computeIfAbsent(alert, json::alert),
-                bytes != null ? "" : json.tracking(life.tracking()),
-                bytes != null ? "" : json.because(life.because()),
                 bytes,
-                bytes == null ? null : alert.message(),
-                bytes == null ? null : otherRules(life),
+                alert.message(),
+                otherRules(life),
                 MicrosColumn.of(life.tracking().normalSince()),
                 life.unreported() ? 1 : 0,
                 alert.revision(),
@@ -205,9 +200,6 @@ final class CoalescedWriter {
     }
 
     private static void copyAlertToWaiting(Connection connection, CoalescedWrites writes) throws SQLException {
-        if (!writes.packed) {
-            return;
-        }
         try (StatementBatch copy = new StatementBatch(connection, COPY_ALERT_TO_WAITING)) {
             for (CoalescedWrites.AlertRow row : writes.alerts.values()) {
                 if (row.life != null && row.mayBeKnown()) {
@@ -253,7 +245,7 @@ final class CoalescedWriter {
         }
     }
 
-    private void notifications(Connection connection, CoalescedWrites writes, Map<Alert, String> documents)
+    private void notifications(Connection connection, CoalescedWrites writes)
             throws SQLException {
         if (writes.notifications.isEmpty()) {
             return;
@@ -263,8 +255,7 @@ final class CoalescedWriter {
                 StatementBatch supersede = new StatementBatch(connection, SUPERSEDE)) {
             for (Notification n : writes.notifications) {
                 boolean waits = n.state() == NotificationState.PENDING;
-                boolean copied = writes.packed
-                        && waits
+                boolean copied = waits
                         && (!writes.holds(n.alert()) || !n.circumstances().isEmpty());
                 batch.add(
                         n.alertId(),
@@ -279,7 +270,7 @@ final class CoalescedWriter {
                         waits ? MicrosColumn.of(Objects.requireNonNullElse(n.nextAttemptAt(), n.createdAt())) : null,
                         n.attempts().size(),
                         n.attempts().isEmpty() ? null : json.attempts(n.attempts()),
-                        writes.packed ? "" : documents.computeIfAbsent(n.alert(), json::alert),
+                        "",
                         n.routed() ? 1 : 0,
                         DeliveryPriority.of(n),
                         copied ? packed.pack(n.alert(), n.circumstances()) : null,

@@ -42,12 +42,8 @@ final class CoalescedWrites {
     /** By their number in the epoch. */
     final Map<Long, Diagnostic> diagnostics = new LinkedHashMap<>();
 
-    /** Whether alerts are written as {@link PackedLife}; as text if one of the transactions asks for it. */
-    boolean packed = true;
-
     void add(WriteRequest.Commit commit) {
         Transaction transaction = commit.transaction();
-        packed &= commit.packed() != null;
         for (int i = 0; i < transaction.changes().size(); i++) {
             add(
                     transaction.changes().get(i),
@@ -126,7 +122,7 @@ final class CoalescedWrites {
     static final class AlertRow {
         boolean discarded;
         Life life;
-        /** The life, packed; null if it is written as text. */
+        /** The life, packed; null if that is left to the write thread. */
         byte[] packed;
 
         final List<Numbered> transitions = new ArrayList<>(2);

@@ -31,26 +31,19 @@ final class DocumentUpgrade {
     private final ReadPool reader;
     private final WriteThread writer;
     private final Rows rows;
-    private final Heartbeat heartbeat;
     private final PackedLife packed = new PackedLife();
 
     private String after = "";
     private boolean finished;
 
-    DocumentUpgrade(ReadPool reader, WriteThread writer, Rows rows, Heartbeat heartbeat) {
+    DocumentUpgrade(ReadPool reader, WriteThread writer, Rows rows) {
         this.reader = reader;
         this.writer = writer;
         this.rows = rows;
-        this.heartbeat = heartbeat;
     }
 
     /** See {@link Store#packOldAlerts}. */
     synchronized int packNext() {
-        if (!heartbeat.allReadPacked()) {
-            finished = false;
-            after = "";
-            return 0;
-        }
         int all = 0;
         for (int slice = 0; slice < SLICES && !finished; slice++) {
             List<Rows.StoredLife> texts =

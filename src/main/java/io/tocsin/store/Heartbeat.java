@@ -30,16 +30,14 @@ final class Heartbeat implements AutoCloseable {
     /** How long the row of a dead process is kept. */
     static final Duration KEPT = Duration.ofDays(1);
 
+    // a member of 0.4.0 takes a row without reads_packed for one of 0.1.0
     private static final String BEAT = """
         INSERT INTO holder (name, place, beat, at, reads_packed, schema_version) VALUES (?, ?, 1, ?, 1, ?)
         ON CONFLICT (name) DO UPDATE SET beat = holder.beat + 1, at = excluded.at\
         """;
-    private static final String READ = "SELECT name, beat, at, reads_packed, schema_version FROM holder";
+    private static final String READ = "SELECT name, beat, at, schema_version FROM holder";
     private static final String DELETE_DEAD = "DELETE FROM holder WHERE name = ? AND beat = ?";
     private static final String DELETE_OWN = "DELETE FROM holder WHERE name = ?";
-
-    /** The schema of version 0.1.0, the only one that does not read packed alerts. Its row has the default of the column. */
-    private static final int FIRST_SCHEMA = 7;
 
     /** The leases are read with every fourth heartbeat: they only inform users. */
     private static final int BEATS_PER_REFRESH = 4;
@@ -54,8 +52,6 @@ final class Heartbeat implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(task -> WriteThread.daemon(task, "tocsin-store-beat"));
     private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
     private int beats;
-    private volatile boolean allReadPacked;
-    private volatile int oldestSchema;
 
     Heartbeat(Leases leases, WriteThread writer, Outage outage, Clock clock) {
         this.leases = leases;
@@ -64,21 +60,6 @@ final class Heartbeat implements AutoCloseable {
         this.writer = writer;
         this.outage = outage;
         this.clock = clock;
-        this.allReadPacked = mode.alone();
-        this.oldestSchema = mode.alone() ? Schema.VERSION : 0;
-    }
-
-    /**
-     * Whether every process that shares the store reads {@link PackedLife}. One that was killed counts for {@link #KEPT}, as
-     * it may be frozen and go on.
-     */
-    boolean allReadPacked() {
-        return allReadPacked;
-    }
-
-    /** Whether every process that shares the store knows a version of the schema. Killed ones count as above. */
-    boolean allKnowSchema(int version) {
-        return oldestSchema >= version;
     }
 
     /** Begins, with the first heartbeat ahead of all other writes. */
@@ -122,21 +103,17 @@ final class Heartbeat implements AutoCloseable {
         long begun = peers.now();
         List<PeerLiveness.Row> rows = new ArrayList<>();
         List<PeerLiveness.Row> old = new ArrayList<>();
-        boolean all = true;
         Map<String, Integer> schemas = new HashMap<>();
         try (PreparedStatement select = connection.prepareStatement(READ);
                 ResultSet row = select.executeQuery()) {
             while (row.next()) {
                 rows.add(new PeerLiveness.Row(row.getString(1), row.getLong(2)));
-                all &= row.getInt(4) == 1;
-                schemas.put(row.getString(1), row.getInt(4) == 1 ? row.getInt(5) : FIRST_SCHEMA);
+                schemas.put(row.getString(1), row.getInt(4));
                 if (Rows.instant(row, 3).isBefore(now.minus(KEPT))) {
                     old.add(rows.get(rows.size() - 1));
                 }
             }
         }
-        allReadPacked = all;
-        oldestSchema = schemas.values().stream().reduce(Schema.VERSION, Math::min);
         leases.schemas = schemas;
         peers.observed(rows, begun);
         for (PeerLiveness.Row row : old) {

@@ -66,6 +66,7 @@ public final class Postgres implements Database {
             if (!empty && Schema.isCurrent(connection)) {
                 return;
             }
+            RollingUpgradeCheck.refuseBesideOldMembers(connection, toString());
         } catch (SQLException fault) {
             throw check.refused(fault);
         }

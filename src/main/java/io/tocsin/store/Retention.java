@@ -36,9 +36,6 @@ final class Retention {
             SELECT MAX(id), MAX(CASE WHEN rule_hash = ? OR because LIKE ? OR other_rules LIKE ? THEN 1 ELSE 0 END)
             FROM (SELECT id, rule_hash, because, other_rules FROM alert WHERE id > ? ORDER BY id LIMIT ?) page""";
 
-    /** The schema from which on {@link ClusterSnapshot#lifeFloor} replaces old counters. */
-    private static final int LIFE_FLOORS = 14;
-
     /** Nothing is left of a retired cluster that would need a counter. */
     private static final String RAISE_RETIRED = """
         UPDATE owner SET life_floor = (SELECT MAX(lives) FROM life WHERE life.cluster = owner.cluster)
@@ -62,14 +59,12 @@ final class Retention {
     private final RetentionSettings keep;
     private final WriteThread writer;
     private final ReadPool reader;
-    private final Heartbeat heartbeat;
     private final StoreMeters meters;
 
-    Retention(RetentionSettings keep, WriteThread writer, ReadPool reader, Heartbeat heartbeat, StoreMeters meters) {
+    Retention(RetentionSettings keep, WriteThread writer, ReadPool reader, StoreMeters meters) {
         this.keep = keep;
         this.writer = writer;
         this.reader = reader;
-        this.heartbeat = heartbeat;
         this.meters = meters;
     }
 
@@ -153,9 +148,6 @@ final class Retention {
 
     /** Deletes the counters that no owner of a cluster needs. */
     private int counters() {
-        if (!heartbeat.allKnowSchema(LIFE_FLOORS)) {
-            return 0;
-        }
         String what = "deleting counters of retired clusters";
         BlockingResult.of(writer.run(what, c -> StatementBatch.update(c, RAISE_RETIRED, LeaseClaims.RETIRED)), what);
         List<Map.Entry<String, Long>> floors = reader.list(

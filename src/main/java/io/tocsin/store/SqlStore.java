@@ -158,8 +158,8 @@ public final class SqlStore implements Store {
                 new PhoneStore(documents(DocumentKind.PHONE_LOGS), reader, history, outbox, messages, degradedMode);
         this.usedLinks = new SqlRecords<>(RecordTable.USED_LINKS, reader, writer);
         this.serviceIncidents = new SqlRecords<>(RecordTable.SERVICE_INCIDENTS, reader, writer);
-        this.retention = new Retention(settings.keep(), writer, reader, heartbeat, meters);
-        this.documentUpgrade = new DocumentUpgrade(reader, writer, rows, heartbeat);
+        this.retention = new Retention(settings.keep(), writer, reader, meters);
+        this.documentUpgrade = new DocumentUpgrade(reader, writer, rows);
     }
 
     /**
@@ -345,13 +345,10 @@ public final class SqlStore implements Store {
     }
 
     /**
-     * Packs on the caller's thread, as all clusters share the write thread. Null if text must be written; an element is null
+     * Packs on the caller's thread, as all clusters share the write thread. Null if that fails; an element is null
      * if its alert is deleted.
      */
     private List<byte[]> packed(Transaction transaction) {
-        if (!heartbeat.allReadPacked()) {
-            return null;
-        }
         try {
             return transaction.changes().stream()
                     .map(change -> change.discarded() ? null : packedLife.pack(change.life()))

@@ -18,7 +18,7 @@ sealed interface WriteRequest {
     /**
      * A transaction of a cluster's owner.
      *
-     * @param packed the life of each of its changes as {@link PackedLife}, null for a discarded one; null to write text
+     * @param packed the life of each of its changes as {@link PackedLife}, null for a discarded one; null to pack them on the write thread
      * @param diagnostic the number of its first diagnostic; identifies a diagnostic within its epoch, however often it is
      *     written
      * @param degraded see {@link Store#commit(Transaction, Runnable)}

@@ -10,7 +10,6 @@ import io.tocsin.api.access.SessionKey;
 import io.tocsin.api.answer.AnswerLinks;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.Failure;
-import io.tocsin.membership.OlderMemberException;
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
@@ -370,24 +369,6 @@ class AnswerRoutesTest {
         assertThat(api.commands)
                 .containsExactly(new Command.AcknowledgeForTeam(
                         new Command.Acknowledge(ID, "mail", "", Duration.ofHours(2), null, false, "mail")));
-    }
-
-    @Test
-    void causeIsNotSilencedForAllTeamsBecauseItsOwnerIsOlder() throws Exception {
-        api.start();
-        api.ports.commands.serve(
-                api.vertx.getOrCreateContext(),
-                command -> Future.failedFuture(new OlderMemberException(List.of("old:5701"), command.needs())));
-        TestPorts.answerSilences(api.vertx, api.ports, request -> {
-            silences.add(request);
-            return JsonObject.of("id", "s1");
-        });
-        String link = link(alert());
-        Life life = alert().life();
-        api.history.lives.put(ID, life.with(life.alert().in(new Incident(ID, List.of("node_failure n2"), 0))));
-
-        assertThat(answer(link, "silence").bodyAsString()).contains("old:5701 runs an earlier release");
-        assertThat(silences).isEmpty();
     }
 
     @Test

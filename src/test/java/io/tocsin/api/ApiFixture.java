@@ -46,7 +46,6 @@ import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.MemoryRecords;
-import io.tocsin.store.OlderMembers;
 import io.tocsin.store.kept.AuditLog;
 import io.tocsin.store.kept.UsedLink;
 import io.vertx.core.Future;
@@ -131,8 +130,7 @@ final class ApiFixture implements AutoCloseable {
                 () -> Map.copyOf(jobs));
         result(vertx.deployVerticle(new CheckInVerticle(Map.of(), documents, routes, collector, () -> true)));
         var addresses = new WebhookAddresses(vertx, Ownership.alone("here"), new MemoryDocuments());
-        var member = new WebhookVerticle.Member(
-                any -> Future.failedFuture("no owner"), OlderMembers.NONE, () -> false, () -> null);
+        var member = new WebhookVerticle.Member(any -> Future.failedFuture("no owner"), () -> false, () -> null);
         result(vertx.deployVerticle(new WebhookVerticle(addresses, member, routes, collector)));
         for (Protocol protocol : List.of(
                 new TelemetryProtocol(vertx, new HttpIntakeSettings(true, 100_000, 100), Limits.DEFAULT, collector)

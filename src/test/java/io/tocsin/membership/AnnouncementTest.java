@@ -25,11 +25,14 @@ class AnnouncementTest {
     }
 
     @Test
-    void nobodyIsOutvotedBesideAnEarlierRelease() throws Exception {
+    void outvotedMemberIsKnownAsSuch() throws Exception {
         JsonObject other = new JsonObject(GOOD.toJson()).put("place", "10.0.0.2:5701");
         assertThat(outvotedBeside(other)).containsExactly(PLACE);
-        other.remove("outvoted");
-        assertThat(outvotedBeside(other)).isEmpty();
+    }
+
+    @Test
+    void previousReleaseLearnsThatThisMemberSharesWork() {
+        assertThat(new JsonObject(GOOD.toJson()).getBoolean("shares_work")).isTrue();
     }
 
     private static Set<String> outvotedBeside(JsonObject json) throws Exception {

@@ -204,20 +204,20 @@ class SettledOwnershipTest {
     }
 
     @Test
-    void memberThatReachesNobodyKeepsItsClustersBesideAnEarlierRelease() {
+    void memberThatReachesNobodyKeepsItsClustersUntilAllSetupsAreKnown() {
         Function<Set<String>, MemberSetup> missing =
                 routes -> new MemberSetup(Set.of(), Set.of(), Set.of(), Set.of(), false, "key", routes, null);
         Map<String, MemberSetup> setups = Map.of(
                 ME, missing.apply(Set.of("default", "routing/teams.csv:3")), OTHER, missing.apply(Set.of("default")));
         List<String> clusters =
                 IntStream.range(0, 50).mapToObj(number -> "c" + number).toList();
-        ownership.update(new MemberTable.View(
-                List.of(ready(ME), ready(OTHER)), List.of(), List.of(), Set.of(), Set.of(), setups));
+        ownership.update(
+                new MemberTable.View(List.of(ready(ME), ready(OTHER)), List.of(), List.of(), Set.of(), setups));
         pass(Duration.ofSeconds(2));
         assertThat(clusters).map(ownership::ownerOf).containsOnly(OTHER);
 
         ownership.update(new MemberTable.View(
-                List.of(ready(ME), ready(OTHER), ready(THIRD)), List.of(), List.of(), Set.of(), Set.of(), setups));
+                List.of(ready(ME), ready(OTHER), ready(THIRD)), List.of(), List.of(), Set.of(), setups));
         pass(Duration.ofSeconds(2));
         assertThat(clusters).map(ownership::ownerOf).containsOnly(ME, OTHER, THIRD);
     }

@@ -39,7 +39,6 @@ class WorkSharingTest {
     /** Each is a member, and the work, database or other member that it does not reach. */
     private final Set<List<Object>> cuts = new HashSet<>();
 
-    private final Set<String> older = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
     private Placement placement;
     private int moves;
@@ -379,25 +378,6 @@ class WorkSharingTest {
     }
 
     @Test
-    void besideAnEarlierReleaseNothingMovesAndTheWarningBecomesCritical() {
-        List<String> ranked = placement.ranking("pagerduty");
-        older.add(ranked.get(2));
-        cut(ranked.get(0), PAGERDUTY);
-        pass(110);
-        assertThat(problemOf(ranked.get(0)).critical()).isFalse();
-        pass(25);
-        assertThat(moves).isZero();
-        assertThat(problemOf(ranked.get(0)).critical()).isTrue();
-        assertThat(problemOf(ranked.get(0)).text()).contains("earlier release");
-        assertThat(members.get(ranked.get(0)).observer("m1")).isEqualTo("m1");
-
-        older.clear();
-        pass(3);
-        assertThat(doers(PAGERDUTY)).containsExactly(ranked.get(1));
-        assertThat(problemOf(ranked.get(0)).critical()).isFalse();
-    }
-
-    @Test
     void membersAreOneObserverAlsoWhileOnlyOneRuns() {
         kill(THREE.get(1));
         kill(THREE.get(2));
@@ -443,7 +423,7 @@ class WorkSharingTest {
     /** Each second, every member does its work and asks the others. */
     private void pass(int seconds) {
         for (int second = 0; second < seconds; second++) {
-            members.keySet().stream().filter(member -> !older.contains(member)).forEach(this::round);
+            members.keySet().forEach(this::round);
             moves += (int) ALL.stream()
                     .filter(work -> !doers(work).equals(List.of(home(work))))
                     .count();
@@ -457,8 +437,8 @@ class WorkSharingTest {
         ALL.stream()
                 .filter(work -> isCut(member, work) && doers(work).contains(member))
                 .forEach(sharing::suspect);
-        sharing.nextRound(placement, older);
-        for (String other : sharing.asked(placement, older)) {
+        sharing.nextRound(placement);
+        for (String other : sharing.asked(placement)) {
             if (!isCut(member, other)) {
                 JsonObject sent =
                         new JsonObject(members.get(other).statement().json().encode());

@@ -95,16 +95,6 @@ class BoundedRegexTest {
                 .reduce(expression.length(), Math::multiplyExact);
     }
 
-    @Test
-    void expressionThatOlderMembersRefuseIsRecognized() {
-        assertThat(MatcherSet.needsCurrentVersion(
-                        List.of(LabelMatcher.parse("a=~[a-z]{2,20}-[a-z]{1,63}[.][a-z]{6,}"))))
-                .isTrue();
-        assertThat(MatcherSet.needsCurrentVersion(
-                        List.of(LabelMatcher.parse("a=~[a-z]{2,20}-[a-z]{1,63}"), LabelMatcher.parse("b={999}{999}"))))
-                .isFalse();
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -208,28 +208,4 @@ class DocumentUpgradeTest {
         }
     }
 
-    @Test
-    @Slow
-    void textIsWrittenWhileAProcessOfAnEarlierVersionSharesTheDatabase() throws SQLException {
-        List<Life> lives = lives(0, 2);
-        try (PeerProcess next = new PeerProcess("b:2", backing, data, SharedStoreMode.SETTLE);
-                Connection connection = backing.connect(data);
-                Statement statement = connection.createStatement()) {
-            statement.execute("INSERT INTO holder (name, place, beat, at) VALUES ('a:1#0', 'a:1', 1, "
-                    + MicrosColumn.of(T0) + ")");
-            next.tick();
-            write(next.store, lives);
-            assertThat(count("alert WHERE document <> '' AND tracking <> '' AND because <> ''"))
-                    .isEqualTo(2);
-            assertThat(count("notification WHERE document <> ''")).isEqualTo(2);
-            assertThat(next.store.packOldAlerts()).isZero();
-            assertThat(next.store.claim("main").open()).containsExactly(lives.get(0));
-
-            statement.execute("DELETE FROM holder WHERE place = 'a:1'");
-            next.tick();
-            assertThat(next.store.packOldAlerts()).isEqualTo(2);
-            write(next.store, lives(2, 3));
-            assertThat(count("alert WHERE document <> ''")).isZero();
-        }
-    }
 }

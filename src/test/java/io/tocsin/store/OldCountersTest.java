@@ -13,7 +13,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -110,24 +109,6 @@ class OldCountersTest {
             assertThat(store.purge(T0)).isEqualTo(1);
             assertThat(counters()).isZero();
             assertThat(store.claim("main").lifeFloor()).isEqualTo(4);
-        }
-    }
-
-    /** An earlier version that still runs takes a key without a counter for one that never fired. */
-    @Test
-    void countersStayWhileAProcessOfAnEarlierVersionRuns() throws SQLException {
-        try (PeerProcess process = new PeerProcess("a:1", backing, data, Duration.ofSeconds(1))) {
-            process.claim("main");
-            execute(
-                    FILL.formatted(3, "main"),
-                    "UPDATE owner SET life_floor = 3",
-                    "INSERT INTO holder (name, place, beat, at, reads_packed) VALUES ('b:2/x', 'b:2', 1, "
-                            + MicrosColumn.of(T0) + ", 1)");
-            process.tick();
-            assertThat(process.store.purge(T0)).isZero();
-            execute("DELETE FROM holder WHERE place = 'b:2'");
-            process.tick();
-            assertThat(process.store.purge(T0)).isEqualTo(3);
         }
     }
 }

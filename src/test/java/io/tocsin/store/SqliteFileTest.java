@@ -578,9 +578,9 @@ class SqliteFileTest {
     void heartbeatsTellWhichProcessesRunAnEarlierRelease() throws SQLException {
         sql(
                 made(),
-                "INSERT INTO holder (name, place, beat, at) VALUES ('a:1#0', 'a:1', 1, 0)",
-                "INSERT INTO holder (name, place, beat, at, reads_packed) VALUES ('b:1#0', 'b:1', 1, 0, 1)",
-                "INSERT INTO holder (name, place, beat, at, reads_packed) VALUES ('self:1#0', 'self:1', 1, 0, 1)",
+                "INSERT INTO holder (name, place, beat, at, schema_version) VALUES ('a:1#0', 'a:1', 1, 0, 32)",
+                "INSERT INTO holder (name, place, beat, at, schema_version) VALUES ('b:1#0', 'b:1', 1, 0, 33)",
+                "INSERT INTO holder (name, place, beat, at, schema_version) VALUES ('self:1#0', 'self:1', 1, 0, 32)",
                 "UPDATE holder SET at = " + MicrosColumn.of(T0));
         AtomicLong nanos = new AtomicLong();
         SharedStoreMode mode =
@@ -588,14 +588,14 @@ class SqliteFileTest {
         try (SqlStore store = SqlStore.shared(
                 new StoreSettings(null, dir), new SimpleMeterRegistry(), Clock.fixed(T0, ZoneOffset.UTC), mode)) {
             done(store.heartbeat());
-            assertThat(store.leases().olderThan(13, List.of())).containsExactly("a:1");
-            assertThat(store.leases().olderThan(21, List.of())).containsExactly("a:1", "b:1");
+            assertThat(store.leases().olderThan(33, List.of())).containsExactly("a:1");
+            assertThat(store.leases().olderThan(34, List.of())).containsExactly("a:1", "b:1");
 
             for (int beat = 0; beat < 4; beat++) {
                 nanos.addAndGet(Duration.ofMillis(400).toNanos());
                 done(store.heartbeat());
             }
-            assertThat(store.leases().olderThan(21, List.of("b:1", "self:1")))
+            assertThat(store.leases().olderThan(34, List.of("b:1", "self:1")))
                     .as("one is gone, one frozen, and one replaced")
                     .containsExactly("b:1");
         }

@@ -12,7 +12,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
 
 /** Stores for tests of other packages. */
 public final class TestStores {
@@ -39,11 +38,6 @@ public final class TestStores {
             claim.setString(1, cluster);
             claim.execute();
         }
-    }
-
-    /** Has a store know of a process of an earlier release, as its heartbeat would. */
-    public static void addOlderProcess(Store store, String place, int schema) {
-        store.leases().schemas = Map.of(LeaseHolder.of(place).name(), schema);
     }
 
     /** Whether a process holds a cluster in SQLite. */

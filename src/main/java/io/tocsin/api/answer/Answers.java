@@ -4,7 +4,6 @@ import io.tocsin.api.access.AuditEvent;
 import io.tocsin.api.access.AuditWriter;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
-import io.tocsin.membership.OlderMemberException;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Incident;
 import io.tocsin.model.LabelMatcher;
@@ -187,8 +186,7 @@ public final class Answers {
     private Future<JsonObject> silenceCause(Alert cause, Responder by) {
         Command.Acknowledge ack = new Command.Acknowledge(cause.id(), by.name(), "", SILENCE, null, false, by.via());
         return commands.execute(new Command.AcknowledgeForTeam(ack)).transform(done -> {
-            // an older owner cannot tell whether this person answers for everybody
-            if (done.failed() && Refusals.isFinal(done.cause()) && !(done.cause() instanceof OlderMemberException)) {
+            if (done.failed() && Refusals.isFinal(done.cause())) {
                 return addSilence(cause, by);
             }
             audit(Answer.ACK, cause.id(), by, done.cause());

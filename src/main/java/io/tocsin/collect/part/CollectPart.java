@@ -30,7 +30,6 @@ import io.tocsin.collect.webhook.WebhookAddresses;
 import io.tocsin.collect.webhook.WebhookVerticle;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
-import io.tocsin.membership.Feature;
 import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Budget;
@@ -45,7 +44,6 @@ import io.tocsin.platform.call.StatusReport;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.DocumentStore;
-import io.tocsin.store.OlderMembers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -99,7 +97,6 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
      * @param ownership says which member watches check-ins, evaluates a cluster and scrapes a target
      * @param documents where the sources keep what all members need
      * @param history keeps the results of probes; it is closed with this part
-     * @param older the members of earlier releases, beside which no query runs
      * @param targets where the API asks for the list of scrape targets
      * @param budget bounds what the sources remember
      * @param problems takes a subject such as {@code scrape job node} and its problem, or null if it has none
@@ -111,7 +108,6 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
             Ownership ownership,
             Documents documents,
             ProbeHistory history,
-            OlderMembers older,
             Port<StatusReport> targets,
             Budget budget,
             BiConsumer<String, String> problems,
@@ -295,11 +291,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
     }
 
     private void startQueries(CollectSettings settings) throws StartFailure {
-        var members = new QueryVerticle.Members(
-                ownership.self(),
-                ownership::does,
-                () -> services.older().lacking(Feature.QUERY_RESULTS),
-                problem -> services.problems().accept("queries", problem));
+        var members = new QueryVerticle.Members(ownership.self(), ownership::does);
         queries = new QueryVerticle(
                 settings.sources().queries(),
                 settings.complete(),

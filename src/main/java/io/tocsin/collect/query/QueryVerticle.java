@@ -19,12 +19,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -35,7 +32,7 @@ public final class QueryVerticle extends VerticleBase {
     /** What each query and server has reported and has yet to end. */
     public static final DocumentKind DOCUMENTS = DocumentKind.of("query", "state of a query");
 
-    /** How often unfinished removals are tried again, and older members are looked for. */
+    /** How often unfinished removals are tried again, and the placement is reviewed. */
     private static final Duration REVIEW_EVERY = Duration.ofSeconds(15);
 
     private final ResultMapper mapper;
@@ -50,9 +47,6 @@ public final class QueryVerticle extends VerticleBase {
 
     private volatile List<QuerySettings> settings;
     private volatile QueryReporter.Scope scope;
-
-    /** Why no member runs queries; null if they do. */
-    private volatile String suspended;
 
     private Connector connector;
     private QueryClient client;
@@ -69,11 +63,8 @@ public final class QueryVerticle extends VerticleBase {
      *
      * @param self {@code host:port} of this member; null if there are no others
      * @param isPlacedHere whether this member should run the queries of a server
-     * @param older {@code host:port} of the members that would take a result for a sign of life; no query runs beside them
-     * @param problem takes the reason why no query runs, and null when they run again
      */
-    public record Members(
-            String self, Predicate<Work> isPlacedHere, Supplier<List<String>> older, Consumer<String> problem) {}
+    public record Members(String self, Predicate<Work> isPlacedHere) {}
 
     /**
      * For all queries.
@@ -155,8 +146,7 @@ public final class QueryVerticle extends VerticleBase {
 
     /** Every configured query with its last run on this member, for {@code GET /api/v1/targets}. Thread-safe. */
     public JsonArray list() {
-        String why = Objects.requireNonNullElse(
-                suspended, "no member runs it at present; do all members have it in their configuration?");
+        String why = "no member runs it at present; do all members have it in their configuration?";
         JsonArray list = new JsonArray();
         for (QuerySettings query : settings) {
             QueryRunner runner = runners.get(query.name());
@@ -173,7 +163,6 @@ public final class QueryVerticle extends VerticleBase {
         if (stopped) {
             return;
         }
-        checkOlderMembers();
         readResultClusters();
         collector
                 .sharing()
@@ -182,9 +171,7 @@ public final class QueryVerticle extends VerticleBase {
                         settings.stream()
                                 .map(query -> client.offer(query, workOf(query.server())))
                                 .toList());
-        run(settings.stream()
-                .filter(query -> suspended == null && isPlacedHere(query.server()))
-                .toList());
+        run(settings.stream().filter(query -> isPlacedHere(query.server())).toList());
         endOthers();
         if (searchDue && complete && !searching) {
             searchRemoved();
@@ -216,18 +203,6 @@ public final class QueryVerticle extends VerticleBase {
             }
             readsClusters = false;
         });
-    }
-
-    private void checkOlderMembers() {
-        List<String> older = settings.isEmpty() ? List.of() : members.older().get();
-        String why = older.isEmpty()
-                ? null
-                : "no query runs until all members are upgraded; an earlier release runs on "
-                        + String.join(", ", older);
-        if (!Objects.equals(why, suspended)) {
-            suspended = why;
-            members.problem().accept(why);
-        }
     }
 
     private void run(List<QuerySettings> here) {

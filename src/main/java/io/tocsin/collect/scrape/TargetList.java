@@ -72,7 +72,6 @@ final class TargetList implements StatusReport {
     /** Adds what another member scrapes. A problem that several members have is listed once. */
     private static void add(JsonObject all, JsonObject other) {
         all.getJsonArray("targets").addAll(other.getJsonArray("targets"));
-        // an earlier release lists none
         other.getJsonArray("queries", new JsonArray()).forEach(query -> addQuery(all, (JsonObject) query));
         for (Object problem : other.getJsonArray("problems")) {
             if (!problems(all).contains(problem)) {

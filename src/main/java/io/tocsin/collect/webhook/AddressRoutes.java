@@ -1,7 +1,6 @@
 package io.tocsin.collect.webhook;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.membership.Feature;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.Access;
@@ -43,12 +42,7 @@ record AddressRoutes(
             throw HttpFault.notFound("there is no active webhook " + HttpFault.quoted(name) + " below collect.webhooks"
                     + (names.isEmpty() ? "" : DidYouMean.hint(name, names)));
         }
-        Responses.send(
-                ctx,
-                member.older()
-                        .require(List.of(Feature.INCOMING_WEBHOOKS))
-                        .compose(allUpgraded -> find.apply(name, clock.instant()))
-                        .map(address -> json(name, address)));
+        Responses.send(ctx, find.apply(name, clock.instant()).map(address -> json(name, address)));
     }
 
     private JsonObject json(String name, WebhookAddresses.Address address) {

@@ -3,7 +3,6 @@ package io.tocsin.collect.webhook;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.CollectorContext;
-import io.tocsin.membership.Feature;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import io.tocsin.model.WebhookAlert;
@@ -15,7 +14,6 @@ import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestBody;
 import io.tocsin.serve.Responses;
 import io.tocsin.serve.Routes;
-import io.tocsin.store.OlderMembers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonArray;
@@ -48,13 +46,11 @@ public final class WebhookVerticle extends VerticleBase {
      * What the webhooks use of the rest of a member.
      *
      * @param owner has the owner of the alerts carry out a message, and completes with {@code {outcome, alert_id}} once that is stored
-     * @param older the members of earlier releases, beside which no message is taken
      * @param storeIsTemporary whether the store is a temporary copy, which a restart of the host would lose
      * @param link gives the key {@code http.link}, or null
      */
     public record Member(
             Function<WebhookMessage, Future<JsonObject>> owner,
-            OlderMembers older,
             BooleanSupplier storeIsTemporary,
             Supplier<String> link) {}
 
@@ -197,10 +193,7 @@ public final class WebhookVerticle extends VerticleBase {
     }
 
     private Future<JsonObject> send(WebhookMessage message) {
-        return allUpgraded()
-                .compose(all -> queue.send(message))
-                .compose(this::ifLasting)
-                .onSuccess(stored -> failing = false);
+        return queue.send(message).compose(this::ifLasting).onSuccess(stored -> failing = false);
     }
 
     /** On a temporary copy a body is carried out, so that it pages, but its sender is not told that it is safe. */
@@ -211,12 +204,7 @@ public final class WebhookVerticle extends VerticleBase {
     }
 
     private Future<JsonObject> toOwner(WebhookMessage message) {
-        return allUpgraded().compose(all -> member.owner().apply(message));
-    }
-
-    /** All members must know webhooks, and not only the present owner, as any may be the next. */
-    private Future<Void> allUpgraded() {
-        return member.older().require(List.of(Feature.INCOMING_WEBHOOKS));
+        return member.owner().apply(message);
     }
 
     /** Each one is logged, as this line may be all that is left of a page. */

@@ -131,7 +131,7 @@ record SharingReport(SharingState state) {
             return "the shared rules are not active on this member: "
                     + Objects.requireNonNullElse(state.running().cannotFollow(), "see its log");
         }
-        if (view().paused() != null && view().members().unavailable() == null) {
+        if (view().paused() != null && view().members().storeReachable()) {
             return "rules are not shared: " + view().paused();
         }
         if (RuleLedger.objects(state.checks().open().get(view().self()))) {

@@ -178,7 +178,6 @@ record SharingState(
         Snapshot shared = view.shared();
         return shared != null
                 && !running.files.equals(shared.inForce())
-                && (isUnpublished() || running.files.equals(shared.latest()))
-                && view.members().unavailable() != SharingView.Unavailable.OLDER_MEMBER;
+                && (isUnpublished() || running.files.equals(shared.latest()));
     }
 }

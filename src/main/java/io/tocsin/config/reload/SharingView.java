@@ -35,7 +35,7 @@ record SharingView(Snapshot shared, String paused, Members members, long millis,
      * @param self its name
      * @param single see {@link SharingMembers#isSingle}
      * @param commonRules whether this member is ready, and has the rules of the largest group
-     * @param unavailable why nothing is shared for now, which other alerts report; null if there is no such reason
+     * @param storeReachable if it is not, nothing is shared for now, which other alerts report
      * @param olderLanguage {@code host:port} of those that may not understand the rules of this release
      * @param uptime how long this member has run, by a clock that never jumps
      */
@@ -44,7 +44,7 @@ record SharingView(Snapshot shared, String paused, Members members, long millis,
             Roster roster,
             boolean single,
             boolean commonRules,
-            Unavailable unavailable,
+            boolean storeReachable,
             List<String> olderLanguage,
             Duration uptime) {
         /** An absent member may only be restarting, unless another one has taken its place. */
@@ -54,17 +54,6 @@ record SharingView(Snapshot shared, String paused, Members members, long millis,
 
         boolean nameIsTaken() {
             return Collections.frequency(roster.present, self) > 1;
-        }
-    }
-
-    enum Unavailable {
-        DATABASE("the database is unavailable"),
-        OLDER_MEMBER("a member of an earlier release is running");
-
-        final String text;
-
-        Unavailable(String text) {
-            this.text = text;
         }
     }
 

@@ -62,7 +62,6 @@ public final class PagingReport implements StatusReport {
      * @param silences the stored ones
      * @param jobs the labels of each configured job, with {@code cluster} and {@code node}; a monitor knows them only once the job has run on a node
      * @param differences the members whose configuration differs
-     * @param older {@code host:port} of the members whose release does not say how they differ
      * @param watchdog whether one is configured
      */
     public record InForce(
@@ -70,7 +69,6 @@ public final class PagingReport implements StatusReport {
             List<Silence> silences,
             List<Map<String, String>> jobs,
             List<SetupDifference> differences,
-            List<String> older,
             boolean watchdog) {}
 
     /**
@@ -104,8 +102,7 @@ public final class PagingReport implements StatusReport {
                     List<String> routedBy = plain.result().getJsonArray("routed_by", new JsonArray()).stream()
                             .map(String::valueOf)
                             .toList();
-                    PagingVerdict verdict = new PagingVerdict(
-                            status.result(), people.result(), !present.older().isEmpty());
+                    PagingVerdict verdict = new PagingVerdict(status.result(), people.result());
                     forgetOutdatedTests(present, plain.result());
                     return setsInUse(routedBy, present).compose(sets -> judge(sets, routedBy, plain.result(), verdict));
                 })
@@ -167,7 +164,7 @@ public final class PagingReport implements StatusReport {
     private Future<List<Map<String, String>>> setsInUse(List<String> routedBy, InForce present) {
         Set<String> names = new TreeSet<>(routedBy);
         names.removeAll(OF_THE_ALERT);
-        if (!present.older().isEmpty() || present.differences().stream().anyMatch(SetupDifference::hasOtherNames)) {
+        if (present.differences().stream().anyMatch(SetupDifference::hasOtherNames)) {
             names.add("cluster");
         }
         if (names.isEmpty()) {
@@ -182,8 +179,7 @@ public final class PagingReport implements StatusReport {
                             for (String cluster : objects(clusters)
                                     .map(one -> one.getString("cluster"))
                                     .toList()) {
-                                if (byCluster.putIfAbsent(cluster, new JsonArray()) == null
-                                        && present.older().isEmpty()) {
+                                if (byCluster.putIfAbsent(cluster, new JsonArray()) == null) {
                                     return unknown("the owner of cluster " + Text.clean(cluster) + " does not respond");
                                 }
                             }
@@ -226,9 +222,6 @@ public final class PagingReport implements StatusReport {
     private static JsonArray notes(InForce present) {
         JsonArray notes = new JsonArray();
         present.differences().forEach(one -> notes.add(one.text()));
-        present.older()
-                .forEach(member -> notes.add(
-                        "The member " + member + " runs an earlier release, so its configuration is not compared."));
         return present.watchdog()
                 ? notes
                 : notes.add("There is no watchdog, so nobody is told if Tocsin itself fails.");

@@ -2,7 +2,6 @@ package io.tocsin.monitor.health;
 
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.monitor.simulate.PagingRoute;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -35,12 +34,8 @@ final class PagingVerdict {
     /** @param fault null if its page would arrive */
     private record Tested(Map<String, String> labels, boolean inUse, PagingRoute route, PagingRoute.Fault fault) {}
 
-    /**
-     * Judges by the documents of {@code GET /api/v1/receivers} and {@code GET /api/v1/oncall}.
-     *
-     * @param besideOlder whether a member of an earlier release takes part, to which a receiver can go that it lacks
-     */
-    PagingVerdict(JsonObject receivers, JsonObject onCall, boolean besideOlder) {
+    /** Judges by the documents of {@code GET /api/v1/receivers} and {@code GET /api/v1/oncall}. */
+    PagingVerdict(JsonObject receivers, JsonObject onCall) {
         receivers.getJsonArray("receivers").stream().map(JsonObject.class::cast).forEach(one -> {
             String name = one.getString("receiver");
             if (one.getString("type").equals("log")) {
@@ -49,8 +44,6 @@ final class PagingVerdict {
                 broken.put(name, "fails: " + one.getString("problem"));
             } else if (one.getString("disconnected") != null) {
                 broken.put(name, "is disconnected: " + one.getString("disconnected"));
-            } else if (besideOlder && one.getString("member") == null && !WayKind.isWay(name)) {
-                broken.put(name, "is served by no member");
             }
         });
         onCall.getJsonArray("people").stream()

@@ -2,30 +2,23 @@ package io.tocsin.monitor.owner;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.CommandKeys;
 import io.tocsin.bus.Failure;
-import io.tocsin.membership.Feature;
 import io.tocsin.membership.Ownership;
-import io.tocsin.model.Ack;
 import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.lane.ClusterDirectory;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.CommandReader;
 import io.tocsin.platform.call.Refusals;
-import io.tocsin.store.OlderMembers;
 import io.tocsin.store.Store;
-import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -41,7 +34,6 @@ final class CommandRouter {
     private final ClusterDirectory directory;
     private final Store store;
     private final Ownership ownership;
-    private final OlderMembers older;
     private final QueryRouter queries;
     private final MeterRegistry registry;
 
@@ -56,7 +48,6 @@ final class CommandRouter {
         this.directory = directory;
         this.store = store;
         this.ownership = ownership;
-        this.older = OlderMembers.of(store, ownership);
         this.queries = queries;
         this.registry = registry;
     }
@@ -78,8 +69,8 @@ final class CommandRouter {
             return toOwnerOfAlert(command);
         }
         if (command instanceof Command.Page) {
-            // any member may be the next owner, and the cluster need not have had a reading yet
-            return older.require(List.of(command.needs())).compose(allUpgraded -> route(cluster, command, 1));
+            // the cluster need not have had a reading yet
+            return route(cluster, command, 1);
         }
         return command.isFromUser() && !directory.known().contains(cluster)
                 ? Refusals.failed(Failure.NOT_FOUND, "there is no cluster " + Text.clean(Text.cut(cluster, 80)))
@@ -108,36 +99,10 @@ final class CommandRouter {
             return Refusals.failed(
                     Failure.ELSEWHERE, "cluster " + cluster + " has no owner at present; try again in a second");
         }
-        return older.requireAt(owner, command.needs())
-                .compose(supported -> vertx.eventBus()
-                        .<JsonObject>request(
-                                Address.MEMBER_COMMAND + owner, command.json().put("cluster", cluster), TIMEOUT))
-                .map(Message::body)
-                .transform(
-                        reply -> older.requireAt(owner, metAcknowledgement(command, reply) ? Feature.HAND_BACK : null)
-                                .compose(supported -> reply.failed()
-                                        ? Future.failedFuture(reply.cause())
-                                        : Future.succeededFuture(reply.result())));
-    }
-
-    /**
-     * Whether the reply shows that the alert was acknowledged before. An older owner does these commands only for a firing alert, and
-     * reports success for a duration that it has ignored.
-     */
-    private static boolean metAcknowledgement(Command command, AsyncResult<JsonObject> reply) {
-        if (reply.failed()) {
-            return command instanceof Command.NextPerson next
-                    && !next.unlessTaken()
-                    && String.valueOf(reply.cause().getMessage()).endsWith(" has acknowledged the alert");
-        }
-        if (command instanceof Command.Acknowledge asked && asked.setsDuration()) {
-            Ack ack = AlertJson.decode(reply.result()).ack();
-            return ack != null
-                    && !Objects.equals(
-                            asked.lasts(),
-                            ack.expiresAt() == null ? null : Duration.between(ack.at(), ack.expiresAt()));
-        }
-        return false;
+        return vertx.eventBus()
+                .<JsonObject>request(
+                        Address.MEMBER_COMMAND + owner, command.json().put("cluster", cluster), TIMEOUT)
+                .map(Message::body);
     }
 
     private static boolean ownerMayHaveChanged(Throwable failure) {

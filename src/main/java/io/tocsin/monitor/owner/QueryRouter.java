@@ -3,7 +3,6 @@ package io.tocsin.monitor.owner;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.Failure;
-import io.tocsin.membership.Feature;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Head;
 import io.tocsin.model.Text;
@@ -13,7 +12,6 @@ import io.tocsin.monitor.port.Query;
 import io.tocsin.monitor.query.LaneQueries;
 import io.tocsin.monitor.query.RuleInputReport;
 import io.tocsin.platform.call.Refusals;
-import io.tocsin.store.OlderMembers;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -45,7 +43,6 @@ final class QueryRouter implements Queries {
     private final ClusterDirectory directory;
     private final Store store;
     private final Ownership ownership;
-    private final OlderMembers older;
     private final MeterRegistry registry;
 
     QueryRouter(Vertx vertx, ClusterDirectory directory, Store store, Ownership ownership, MeterRegistry registry) {
@@ -53,7 +50,6 @@ final class QueryRouter implements Queries {
         this.directory = directory;
         this.store = store;
         this.ownership = ownership;
-        this.older = OlderMembers.of(store, ownership);
         this.registry = registry;
     }
 
@@ -165,10 +161,7 @@ final class QueryRouter implements Queries {
         return Future.join(answers).transform(joined -> {
             List<JsonObject> given =
                     all(answers.stream().filter(Future::succeeded).toList());
-            // an earlier release ignores the ids, and answers null
-            boolean complete = joined.succeeded()
-                    && !ownership.minority()
-                    && given.stream().allMatch(answer -> answer.getValue("result") instanceof JsonArray);
+            boolean complete = joined.succeeded() && !ownership.minority();
             Set<String> open = joined(given).stream().map(String.class::cast).collect(Collectors.toSet());
             return Future.succeededFuture(new AlertCatchUp.OpenAtOwners(open, complete));
         });
@@ -191,10 +184,8 @@ final class QueryRouter implements Queries {
             case "route-test", "newest-readings" -> SIMULATION_TIMEOUT;
             default -> TIMEOUT;
         };
-        // earlier releases answer a query that they do not know with their rules
-        return older.requireAt(member, Feature.ofQuery(query.getString("what")))
-                .compose(
-                        supported -> vertx.eventBus().<JsonArray>request(Address.MEMBER_QUERY + member, query, timeout))
+        return vertx.eventBus()
+                .<JsonArray>request(Address.MEMBER_QUERY + member, query, timeout)
                 .map(reply -> reply.body().stream().map(JsonObject.class::cast).toList());
     }
 

@@ -1,10 +1,8 @@
 package io.tocsin.monitor.owner;
 
 import io.tocsin.bus.CommandKeys;
-import io.tocsin.membership.Feature;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Limit;
-import io.tocsin.model.SentLabels;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeParser;
@@ -84,29 +82,6 @@ final class SilenceRequest {
         }
         named("matchers: ", () -> MatcherSet.of(matchers));
         return matchers;
-    }
-
-    /** What a member needs to honour a silence with these matchers. */
-    static List<Feature> features(List<LabelMatcher> matchers) {
-        List<Feature> needed = new ArrayList<>(List.of(Feature.SILENCES));
-        for (LabelMatcher matcher : matchers) {
-            if (matcher.name().equals(LabelMatcher.ALERT_ID)) {
-                needed.add(Feature.SILENCE_OF_ALERTS);
-            }
-            if (matcher.name().equals(LabelMatcher.SEVERITY)) {
-                needed.add(Feature.SEVERITY_MATCHER);
-            }
-            if (matcher.name().startsWith(SentLabels.PREFIX)) {
-                needed.add(Feature.SENT_LABELS);
-            }
-            if (matcher.toString().startsWith("\"")) {
-                needed.add(Feature.QUOTED_LABEL_NAMES);
-            }
-        }
-        if (MatcherSet.needsCurrentVersion(matchers)) {
-            needed.add(Feature.LARGE_EXPRESSIONS);
-        }
-        return needed;
     }
 
     private Silence silence(AccountScope scope, Collection<String> clusters, Instant now) {

@@ -26,7 +26,6 @@ import io.tocsin.silence.AccountScope;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.silence.MatcherSet;
 import io.tocsin.silence.Silences;
-import io.tocsin.store.OlderMembers;
 import io.tocsin.store.kept.RecordStore;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -89,7 +88,6 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     private final MeterRegistry registry;
     private final Port<SilenceRequests> port;
     private final Queries queries;
-    private OlderMembers older = OlderMembers.NONE;
     private Supplier<ZoneId> zone = () -> ZoneOffset.UTC;
     private MemberRefresh members;
 
@@ -111,12 +109,6 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
         this.registry = registry;
         this.port = silencePort;
         this.queries = queries.caller(QUERY_LIMIT);
-    }
-
-    /** Has it refuse what these members cannot honour. Call it before the deployment. */
-    public SilenceVerticle beside(OlderMembers others) {
-        older = others;
-        return this;
     }
 
     /** Has it read times that name no zone in this one instead of UTC. Call it before the deployment. */
@@ -238,8 +230,7 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
                     "the regular expressions of all silences have their share of the heap; end some, use smaller"
                             + " counts than in {1000}, or use matchers with =");
         }
-        return older.require(SilenceRequest.features(silence.matchers()))
-                .compose(supported -> replaces ? replace(former, silence) : insert(silence, now))
+        return (replaces ? replace(former, silence) : insert(silence, now))
                 // it is in force, so a lane that does not answer is no failure
                 .compose(saved -> count(saved.matchers())
                         .otherwise(new JsonObject())
@@ -326,15 +317,12 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     }
 
     private Future<JsonObject> preview(List<LabelMatcher> matchers) {
-        return older.require(SilenceRequest.features(matchers))
-                .compose(supported -> query(Query.matching(matchers, MAX_LISTED)))
-                .map(lanes -> lanes.stream().allMatch(lane -> lane.containsKey("nodes"))
-                        ? counts(matchers, lanes)
-                                .put("alert_ids", first(lanes, "alert_ids"))
-                                .put("nodes", sum(lanes, "nodes"))
-                                .put("node_list", first(lanes, "node_list"))
-                        : counts(matchers, lanes))
-                .map(found -> found.put("needs_all", MatcherSet.of(matchers).needsConfirmation(directory.known())));
+        return query(Query.matching(matchers, MAX_LISTED))
+                .map(lanes -> counts(matchers, lanes)
+                        .put("alert_ids", first(lanes, "alert_ids"))
+                        .put("nodes", sum(lanes, "nodes"))
+                        .put("node_list", first(lanes, "node_list"))
+                        .put("needs_all", MatcherSet.of(matchers).needsConfirmation(directory.known())));
     }
 
     private static JsonArray first(List<JsonObject> lanes, String field) {

@@ -30,7 +30,6 @@ import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.call.StartFailure;
 import io.tocsin.record.Recorder;
 import io.tocsin.silence.Silences;
-import io.tocsin.store.OlderMembers;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -138,8 +137,7 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
                         registry,
                         ports.silences(),
                         ports.queries())
-                .inZone(inputs.timeZone())
-                .beside(OlderMembers.of(store, members.ownership())));
+                .inZone(inputs.timeZone()));
     }
 
     private LaneVerticle.Services laneServices() {

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.tocsin.bus.SilenceJson;
-import io.tocsin.membership.Feature;
 import io.tocsin.model.Head;
 import io.tocsin.model.Limit;
 import io.tocsin.model.RecoveryLog;
@@ -424,37 +423,4 @@ public sealed interface Command {
     /** Says how far the clock of this member has jumped in sum, negative for back, so that no node is blamed for it. */
     @JsonTypeName("clock_jumped")
     record ClockJump(long sumMs) implements Report {}
-
-    /** What the owner of a cluster needs to carry out this command; null if every release does, or if it reports on Tocsin itself. */
-    default Feature needs() {
-        if (this instanceof Limited limited) {
-            Feature own = limited.command().needs();
-            return own != null && own.schema() > Feature.ACCOUNT_MATCHERS.schema() ? own : Feature.ACCOUNT_MATCHERS;
-        }
-        if (this instanceof NextPerson next) {
-            return next.to() == null ? Feature.ESCALATE_NOW : Feature.ESCALATE_TO;
-        }
-        if (this instanceof AcknowledgeForTeam) {
-            return Feature.TEAM_ANSWERS;
-        }
-        if (this instanceof Withdraw withdraw) {
-            return withdraw.givenBy() == null ? Feature.HAND_BACK : Feature.NAMED_WITHDRAWAL;
-        }
-        if (this instanceof Unacknowledge) {
-            return Feature.UNACKNOWLEDGE;
-        }
-        if (this instanceof HandsOff || this instanceof HandsOffNode) {
-            return Feature.HANDS_OFF;
-        }
-        if (this instanceof Page) {
-            return Feature.COLLEAGUE_PAGES;
-        }
-        if (this instanceof ReportChange) {
-            return Feature.REPORTED_CHANGES;
-        }
-        if (this instanceof Posted) {
-            return Feature.INCOMING_WEBHOOKS;
-        }
-        return this instanceof Forget ? Feature.FORGET : null;
-    }
 }

@@ -92,7 +92,7 @@ public record Query<R>(Class<R> result, JsonObject json) {
     }
 
     /**
-     * The same with {@code alert_ids}, {@code nodes} and {@code node_list}, which a member of an earlier release leaves out.
+     * The same with {@code alert_ids}, {@code nodes} and {@code node_list}.
      *
      * @param most the length of each lane's lists
      */
@@ -171,12 +171,12 @@ public record Query<R>(Class<R> result, JsonObject json) {
         return of(JsonObject.class, "nodes").with("cluster", cluster);
     }
 
-    /** The same for one node, or for all if it is null. An older member answers with all. */
+    /** The same for one node, or for all if it is null. */
     public static Query<JsonObject> nodes(String cluster, String node) {
         return nodes(cluster).with("node", node);
     }
 
-    /** {@code {checks}}: the last result of each probe and health check. An older member answers with its nodes instead. */
+    /** {@code {checks}}: the last result of each probe and health check. */
     public static Query<JsonObject> checks(String cluster, String node) {
         return nodes(cluster, node).with("checks", true);
     }
@@ -238,7 +238,7 @@ public record Query<R>(Class<R> result, JsonObject json) {
                 .with("after", after);
     }
 
-    /** In the form of {@link #series}, the windows and totals that an alert rests on. An older member answers with one series. */
+    /** In the form of {@link #series}, the windows and totals that an alert rests on. */
     public static Query<String> windowsOfAlert(String cluster, String alertId, Duration last) {
         return series(cluster, null, null, last, 1, "").with("alert_id", alertId);
     }

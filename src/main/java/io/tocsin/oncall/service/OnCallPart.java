@@ -12,7 +12,6 @@ import io.tocsin.platform.call.StartFailure;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.DocumentStore;
-import io.tocsin.store.OlderMembers;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -133,12 +132,10 @@ public final class OnCallPart implements AppliancePart<OnCallPart.Settings> {
         applied = settings;
         stored = settings.onCall().rotas();
         rotas = new OnCallVerticle(onCall, store.takeovers(), documents, ownership, clock::instant, ports);
-        OlderMembers older = OlderMembers.of(store, ownership);
         TestPageTargets targets =
-                new TestPageTargets(onCall, store.history(), older, this::routedNames, () -> applied.confirming());
+                new TestPageTargets(onCall, store.history(), this::routedNames, () -> applied.confirming());
         verticles.deploy(rotas.inZone(timeZone)
                 .withRows(rows)
-                .beside(older)
                 .paging(person -> targets.methodsUnlessPaged(person, clock.instant())));
         BooleanSupplier inCharge = () -> ownership.owns(Membership.CLUSTER);
         notices = new ShiftNoticeVerticle(

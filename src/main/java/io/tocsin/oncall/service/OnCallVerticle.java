@@ -1,7 +1,6 @@
 package io.tocsin.oncall.service;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.membership.Feature;
 import io.tocsin.membership.IdPrefix;
 import io.tocsin.membership.MemberRefresh;
 import io.tocsin.membership.Ownership;
@@ -21,7 +20,6 @@ import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.store.DocumentStore;
-import io.tocsin.store.OlderMembers;
 import io.tocsin.store.RotaLookup;
 import io.tocsin.store.SharedDocuments;
 import io.tocsin.store.kept.RecordStore;
@@ -59,7 +57,6 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     private final Supplier<Instant> clock;
     private final OnCallPorts ports;
     private final Duration patience;
-    private OlderMembers older = OlderMembers.NONE;
     private Supplier<ZoneId> zone = () -> ZoneOffset.UTC;
     private Supplier<Map<String, Set<String>>> rows = Map::of;
     private Function<String, List<String>> pageable = person -> List.of();
@@ -93,12 +90,6 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
         this.clock = clock;
         this.ports = ports;
         this.patience = patience;
-    }
-
-    /** Has it refuse what these members cannot honour. Call it before the deployment. */
-    OnCallVerticle beside(OlderMembers others) {
-        older = others;
-        return this;
     }
 
     /** Has it read times that name no zone in this one instead of UTC. Call it before the deployment. */
@@ -144,8 +135,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
                                 people,
                                 new PersonMessages(onCall, documents, messages, context),
                                 person -> vertx.executeBlocking(() -> pageable.apply(person)),
-                                clock,
-                                older));
+                                clock));
         // the others follow the rotas that this member has stored; its start does not wait for them
         shared.tellOthers();
         return shared.start(TimerClock.of(vertx, clock));
@@ -190,8 +180,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
         Takeover takeover = new TakeoverRequest(request, onCall.settings(), onCall.get(), times()).read();
         return onCall.takeovers().size() >= MAX_TAKEOVERS
                 ? failed(Failure.CONFLICT, "there are " + MAX_TAKEOVERS + " takeovers already; end some")
-                : older.require(List.of(Feature.OVERRIDES))
-                        .compose(supported -> allowed(takeover.rota(), scope))
+                : allowed(takeover.rota(), scope)
                         .compose(allowed -> TakeoverRequest.repeatedBy(takeover, onCall.takeovers())
                                 .map(Future::succeededFuture)
                                 .orElseGet(() -> save(takeover).map(takeover)))
@@ -261,22 +250,19 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
 
     @Override
     public Future<JsonObject> swap(JsonObject request, AccountScope scope) {
-        return older.require(List.of(Feature.OVERRIDES))
-                .compose(supported -> shared.refresh())
-                .compose(fresh -> {
-                    Recipients known = onCall.get();
-                    if (known.takeovers().size() + 2 > MAX_TAKEOVERS) {
-                        return failed(
-                                Failure.CONFLICT,
-                                "there are " + known.takeovers().size() + " takeovers already; end some");
-                    }
-                    return vertx.executeBlocking(new SwapRequest(request, onCall.settings(), known, times())::read)
-                            .recover(fault -> fault instanceof IllegalArgumentException
-                                    ? failed(Failure.INVALID, fault.getMessage())
-                                    : Future.failedFuture(fault))
-                            .compose(swap -> allowed(swap.first().rota(), scope).map(swap))
-                            .compose(swap -> saveUnlessChanged(swap, known.takeovers()));
-                });
+        return shared.refresh().compose(fresh -> {
+            Recipients known = onCall.get();
+            if (known.takeovers().size() + 2 > MAX_TAKEOVERS) {
+                return failed(
+                        Failure.CONFLICT, "there are " + known.takeovers().size() + " takeovers already; end some");
+            }
+            return vertx.executeBlocking(new SwapRequest(request, onCall.settings(), known, times())::read)
+                    .recover(fault -> fault instanceof IllegalArgumentException
+                            ? failed(Failure.INVALID, fault.getMessage())
+                            : Future.failedFuture(fault))
+                    .compose(swap -> allowed(swap.first().rota(), scope).map(swap))
+                    .compose(swap -> saveUnlessChanged(swap, known.takeovers()));
+        });
     }
 
     /** @param known the takeovers from which the shifts of the swap were computed */
@@ -327,9 +313,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     @Override
     public Future<JsonObject> addAbsence(JsonObject request, AccountScope scope) {
         Absence absence = absences.read(request, times());
-        return older.require(List.of(Feature.ABSENCES))
-                .compose(supported -> allowedPerson(absence.person(), scope))
-                .compose(allowed -> absences.add(absence, clock.get()));
+        return allowedPerson(absence.person(), scope).compose(allowed -> absences.add(absence, clock.get()));
     }
 
     @Override
@@ -444,9 +428,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     @Override
     public Future<JsonObject> addFeed(String rota, String tokenHash, String by, AccountScope scope) {
         var known = TakeoverRequest.rota(onCall.settings(), rota);
-        return older.require(List.of(Feature.CALENDAR_FEEDS))
-                .compose(supported -> allowed(known, scope))
-                .compose(allowed -> calendars.add(known, tokenHash, by, clock.get()));
+        return allowed(known, scope).compose(allowed -> calendars.add(known, tokenHash, by, clock.get()));
     }
 
     @Override

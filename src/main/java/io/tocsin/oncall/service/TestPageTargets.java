@@ -1,6 +1,5 @@
 package io.tocsin.oncall.service;
 
-import io.tocsin.membership.Feature;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
@@ -13,7 +12,6 @@ import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OwnContacts;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.History;
-import io.tocsin.store.OlderMembers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,12 +25,7 @@ import java.util.stream.Collectors;
  * @param routed gives the names that the rules in force notify
  * @param confirming gives the receivers through which a test page can be confirmed
  */
-record TestPageTargets(
-        OnCall onCall,
-        History history,
-        OlderMembers older,
-        Supplier<Set<String>> routed,
-        Supplier<Set<String>> confirming) {
+record TestPageTargets(OnCall onCall, History history, Supplier<Set<String>> routed, Supplier<Set<String>> confirming) {
     /** More are a storm, which is no time for a test. */
     @Limit("unacknowledged alerts up to which test pages are sent")
     private static final int MOST_ALERTS = 1000;
@@ -47,9 +40,9 @@ record TestPageTargets(
         return new OwnContacts(onCall.get(), routed.get());
     }
 
-    /** The contact methods of a person that get a test page; none while a member runs that would not record the response. */
+    /** The contact methods of a person that get a test page. */
     List<String> methods(String person) {
-        return older.lacking(Feature.TEST_PAGES).isEmpty() ? contacts().testable(person, confirming.get()) : List.of();
+        return contacts().testable(person, confirming.get());
     }
 
     /** The same, but none while a page of the person is unanswered. Blocks. */

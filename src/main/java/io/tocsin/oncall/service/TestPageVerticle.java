@@ -205,7 +205,7 @@ final class TestPageVerticle extends VerticleBase implements PageResponses {
                     "📅 {} gets no test page while {}",
                     person,
                     targets.methods(person).isEmpty()
-                            ? "no contact method of their own can respond, or a member runs an earlier release"
+                            ? "no contact method of their own can respond"
                             : "a page is unanswered");
         }
         return methods;

@@ -1,7 +1,6 @@
 package io.tocsin.oncall.service;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.membership.Feature;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
@@ -14,7 +13,6 @@ import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.StoredWays.Choice;
 import io.tocsin.oncall.service.PlainText.Purpose;
 import io.tocsin.platform.call.Refusals;
-import io.tocsin.store.OlderMembers;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
@@ -57,7 +55,6 @@ final class WayChanges implements WayRequests {
     private final PersonMessages messages;
     private final Function<String, Future<List<String>>> pageable;
     private final Supplier<Instant> clock;
-    private final OlderMembers older;
 
     /** @param pageable gives the contact methods of a person that may get a test page now */
     WayChanges(
@@ -65,10 +62,8 @@ final class WayChanges implements WayRequests {
             PersonStore store,
             PersonMessages messages,
             Function<String, Future<List<String>>> pageable,
-            Supplier<Instant> clock,
-            OlderMembers older) {
+            Supplier<Instant> clock) {
         this.pageable = pageable;
-        this.older = older;
         this.onCall = onCall;
         this.store = store;
         this.messages = messages;
@@ -82,10 +77,7 @@ final class WayChanges implements WayRequests {
 
     /** Runs a change for a configured person, and returns the person. */
     private Future<JsonObject> then(String person, Function<PersonWays, Future<?>> change) {
-        return older.require(List.of(Feature.CONTACT_METHODS))
-                .compose(supported -> store.find(person))
-                .compose(ways -> change.apply(ways).mapEmpty())
-                .compose(done -> show(person));
+        return store.find(person).compose(ways -> change.apply(ways).mapEmpty()).compose(done -> show(person));
     }
 
     /** Changes the document of a person; the change returns why it refuses, or null. */
@@ -115,9 +107,7 @@ final class WayChanges implements WayRequests {
                             : field("quiet_hours", () -> QuietHours.parse(quietHours, where)),
                     where,
                     neverQuiet);
-            boolean conditions = neverQuiet || choice.contacts().stream().anyMatch(one -> one.least() != null);
-            return older.require(conditions ? List.of(Feature.CONTACT_CONDITIONS) : List.of())
-                    .compose(supported -> store.changeWays(person, stored -> stored.with(choice)));
+            return store.changeWays(person, stored -> stored.with(choice));
         });
     }
 

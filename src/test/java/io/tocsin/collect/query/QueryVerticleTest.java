@@ -37,7 +37,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -59,8 +58,6 @@ class QueryVerticleTest {
 
     private final ManualClock clock = new ManualClock(FakeClusterRouter.NOW);
     private final Documents documents = new Documents();
-    private final List<String> problems = new CopyOnWriteArrayList<>();
-    private volatile List<String> older = List.of();
     private volatile boolean placedHere = true;
     private Vertx vertx;
     private FakeClusterRouter router;
@@ -132,7 +129,7 @@ class QueryVerticleTest {
     /** Also in the place of the one before, as after a restart. */
     private void start(String... queries) throws Exception {
         stop();
-        var members = new QueryVerticle.Members(null, any -> placedHere, () -> older, problems::add);
+        var members = new QueryVerticle.Members(null, any -> placedHere);
         verticle = new QueryVerticle(
                 settings(queries),
                 true,
@@ -528,19 +525,6 @@ class QueryVerticleTest {
         verticle.recheck();
         awaitMoreRuns("q");
         assertThat(course()).containsOnly("1");
-    }
-
-    @Test
-    void noQueryRunsBesideAnOlderMember() throws Exception {
-        older = List.of("10.0.0.2:5701");
-        start("q");
-        assertThat(problems).singleElement().asString().contains("until all members are upgraded", "10.0.0.2:5701");
-        assertThat(status().getString("problem")).isEqualTo(problems.get(0));
-        assertThat(status().getString("state")).isEqualTo("not_running");
-
-        older = List.of();
-        awaitMoreRuns("q");
-        assertThat(problems).hasSize(2).last().isNull();
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.tocsin.config.reload;
 
 import io.tocsin.config.reload.SharingStep.Task;
-import io.tocsin.config.reload.SharingView.Unavailable;
 import io.tocsin.config.share.DefaultRules;
 import io.tocsin.config.share.FolderOrigin;
 import io.tocsin.config.share.RuleLedgerStore;
@@ -201,7 +200,7 @@ final class SimulatedMembers {
                     new SharingView.Roster(up, up.size() == all.size(), ready, ready),
                     false,
                     true,
-                    database.away ? Unavailable.DATABASE : null,
+                    !database.away,
                     List.of(),
                     Duration.between(started, clock.instant()));
         }

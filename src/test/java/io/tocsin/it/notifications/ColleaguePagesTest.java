@@ -23,8 +23,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -293,9 +291,8 @@ class ColleaguePagesTest {
         assertThat(respond.apply("sue", "resolve")).isEqualTo(200);
     }
 
-    /** A member of the previous release is one whose heartbeat names an earlier schema, which is all that the other goes by. */
     @Test
-    void olderMemberRefusesItAndARepetitionAfterAFailoverFindsIt() throws Exception {
+    void repetitionAfterAFailoverFindsIt() throws Exception {
         PostgresSettings database = PostgresServer.emptyDatabase();
         List<LocalAppliance> both = List.of(member("first"), member("last"));
         for (int i = 0; i < 2; i++) {
@@ -313,13 +310,6 @@ class ColleaguePagesTest {
                 both.stream().allMatch(one -> page(one.http(), "oncall", TEXT).status() == 200));
         String id = paged(both.get(0).http(), "oncall", TEXT);
 
-        try (Connection connection = PostgresServer.connect(database);
-                Statement sql = connection.createStatement()) {
-            sql.executeUpdate("UPDATE holder SET schema_version = 31");
-            await().until(() -> both.stream()
-                    .allMatch(one -> page(one.http(), "oncall", TEXT).body().contains("paging a rota or person")));
-            sql.executeUpdate("UPDATE holder SET schema_version = 99");
-        }
         String owner = both.get(0)
                 .http()
                 .get("/api/v1/clusters")

@@ -20,8 +20,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -392,9 +390,8 @@ class IncomingWebhooksTest {
         assertThat(unfit.err()).contains("would be refused", "as the body has version, incident");
     }
 
-    /** A member of the previous release is one whose heartbeat names an earlier schema, which is all that the other goes by. */
     @Test
-    void anyMemberTakesBodiesUnlessOneIsOlderAndAlertsOutliveTheirOwner() throws Exception {
+    void anyMemberTakesBodiesAndAlertsOutliveTheirOwner() throws Exception {
         PostgresSettings database = PostgresServer.emptyDatabase();
         List<LocalAppliance> both = List.of(member("first"), member("last"));
         for (int i = 0; i < 2; i++) {
@@ -413,13 +410,6 @@ class IncomingWebhooksTest {
         String end = sample("cloudwatch-end");
         for (LocalAppliance one : both) {
             await().until(() -> post(one, path, start).status() == 200);
-        }
-        try (Connection connection = PostgresServer.connect(database);
-                Statement sql = connection.createStatement()) {
-            sql.executeUpdate("UPDATE holder SET schema_version = 30");
-            await().until(() ->
-                    both.stream().allMatch(one -> post(one, path, start).status() == 503));
-            sql.executeUpdate("UPDATE holder SET schema_version = 99");
         }
         String owner = both.get(0).http().get("/api/v1/clusters").array().stream()
                 .map(JsonObject.class::cast)

@@ -26,7 +26,6 @@ import io.tocsin.monitor.SampleTelemetry;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.monitor.owner.ClusterRouter;
 import io.tocsin.monitor.port.Command;
-import io.tocsin.monitor.port.Commands;
 import io.tocsin.monitor.port.Query;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.record.PackedTelemetry;
@@ -766,65 +765,6 @@ class TwoMembersTest {
                 .isInstanceOfSatisfying(
                         ReplyException.class,
                         reply -> assertThat(reply.failureCode()).isEqualTo(Failure.BUSY));
-    }
-
-    @Test
-    void whatAnOwnerOfAnEarlierReleaseDoesNotKnowIsRefused() throws Exception {
-        ownership.assign("c1", east.name());
-        east.send(memory("c1", "n1", 90));
-        String id = alerts().get(0).id();
-        TestStores.addOlderProcess(store, "earlier:1", 13);
-        ownership.assign("c1", "earlier:1");
-
-        for (Future<?> request : List.of(
-                east.ports().commands.caller().execute(new Command.NextPerson(id, "ann")),
-                east.ports().commands.caller().execute(new Command.NextPerson(id, "ann", "bob")),
-                east.ports().commands.caller().execute(new Command.Unacknowledge(id, "pagerduty")),
-                east.ports()
-                        .commands
-                        .caller()
-                        .execute(new Command.AcknowledgeForTeam(new Command.Acknowledge(id, "ann", "", null, null))),
-                east.ports().queries.caller().ask(Query.routing("c1", id)))) {
-            assertThatThrownBy(() -> get(request))
-                    .hasMessageContaining("the member earlier:1 runs an earlier release, which does not support")
-                    .cause()
-                    .isInstanceOfSatisfying(
-                            ReplyException.class,
-                            reply -> assertThat(reply.failureCode()).isEqualTo(Failure.CONFLICT));
-        }
-    }
-
-    /** The previous release replies to a second acknowledgement with the unchanged alert, and refuses to escalate it. */
-    @Test
-    void ownerOfThePreviousReleaseAcknowledgesButHandsNothingBack() throws Exception {
-        ownership.assign("c1", east.name());
-        east.send(memory("c1", "n1", 90));
-        String id = alerts().get(0).id();
-        Commands commands = east.ports().commands.caller();
-        Command.Acknowledge ack = new Command.Acknowledge(id, "ann", "", null, null).lasting(Duration.ofHours(1));
-        JsonObject acknowledged = get(commands.execute(ack));
-        TestStores.addOlderProcess(store, "earlier:1", 26);
-        ownership.assign("c1", "earlier:1");
-        get(east.vertx()
-                .eventBus()
-                .<JsonObject>consumer(Address.MEMBER_COMMAND + "earlier:1", request -> {
-                    if (request.body().getString("what").equals("ack")) {
-                        request.reply(acknowledged);
-                    } else {
-                        request.fail(Failure.CONFLICT, "ann has acknowledged the alert");
-                    }
-                })
-                .completion());
-
-        assertThat(get(commands.execute(ack)).getString("state")).isEqualTo("acknowledged");
-        for (Command command : List.of(
-                ack.lasting(Duration.ofMinutes(30)),
-                ack.lasting(null),
-                new Command.Withdraw(id, "ann", null),
-                new Command.NextPerson(id, "ann", "bob"))) {
-            assertThatThrownBy(() -> get(commands.execute(command)))
-                    .hasMessageContaining("earlier:1 runs an earlier release");
-        }
     }
 
     @Test

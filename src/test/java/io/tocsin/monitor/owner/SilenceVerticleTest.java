@@ -47,8 +47,6 @@ class SilenceVerticleTest {
     private final SilenceRequests silences = ports.silences.caller();
     private final MemoryRecords<Silence> store = new MemoryRecords<>(Silence::id);
 
-    private volatile int otherSchema = Integer.MAX_VALUE;
-
     @BeforeEach
     void deploy(Vertx vertx) {
         deploy(vertx, Ownership.alone(null), ports);
@@ -68,9 +66,7 @@ class SilenceVerticleTest {
                 new SimpleMeterRegistry(),
                 served.silences,
                 served.queries);
-        vertx.deployVerticle(
-                        verticle.beside(feature -> feature.schema() > otherSchema ? List.of("old:5701") : List.of()))
-                .await();
+        vertx.deployVerticle(verticle).await();
         return inForce;
     }
 
@@ -86,28 +82,6 @@ class SilenceVerticleTest {
                                 .put("created_by", "ann"),
                         AccountScope.ALL)
                 .await();
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = ';', textBlock = """
-            7  ; 13 ; node=n1                  ; silences
-            13 ; 21 ; __alert_id__=~a-1|b-1    ; silences of selected alerts
-            13 ; 21 ; "disk name"=sda          ; matchers with a quoted name
-            21 ; 22 ; sent.severity=page       ; matchers on sent.NAME
-            30 ; 31 ; __severity__=warning     ; matchers on __severity__
-            21 ; 22 ; id=~a{8}b{4}c{4}d{4}e{12} ; expressions with so many repetitions
-            """)
-    void silenceThatAnOlderMemberCannotHonourIsRefusedUntilItsUpgrade(
-            int older, int upgraded, String matcher, String what) {
-        JsonObject request = JsonObject.of("matchers", JsonArray.of(matcher), "for", "1h", "created_by", "ann");
-        otherSchema = older;
-        assertThatThrownBy(() -> silences.add(request, AccountScope.ALL).await())
-                .hasMessageStartingWith("the member old:5701 runs an earlier release, which does not support " + what);
-        assertThat(store.stored()).isEmpty();
-
-        otherSchema = upgraded;
-        silences.add(request, AccountScope.ALL).await();
-        assertThat(store.stored()).hasSize(1);
     }
 
     private JsonObject addWith(List<String> matchers) {
