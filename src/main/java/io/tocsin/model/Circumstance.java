@@ -38,7 +38,9 @@ public record Circumstance(Kind kind, String phrase, String value) {
         /** The phrase explains why Tocsin notifies now, and says nothing about the fault. */
         MECHANICS,
         /** The alert waits for the response of a rota or a person, which a chat may mention. The value is that name. */
-        ASKS
+        ASKS,
+        /** A person has withdrawn an acknowledgement or passed the alert on, although the alert as a whole keeps its state and level. */
+        HANDED_ON
     }
 
     /** One whose words stay as they are. */

@@ -88,6 +88,9 @@ public final class EarlierTexts {
         if (notified != null && (change == ChangeKind.FIRED || change == ChangeKind.ESCALATED) && standIn.find()) {
             return List.of(Circumstance.standsIn(standIn.group(1)));
         }
+        if (notified == null && change == ChangeKind.ROUTED && handsOn(detail)) {
+            return List.of(Circumstance.of(Kind.HANDED_ON));
+        }
         return switch (change) {
             case ACKNOWLEDGED -> notified == null ? List.of() : ofAcknowledgement(detail, notified.ack());
             case RESOLVED ->
@@ -142,10 +145,8 @@ public final class EarlierTexts {
                         : new Circumstance(Kind.UNKNOWN_AFTER_CAUSE, released.group(), name));
     }
 
-    /** Whether a line of the history says that a person has handed an alert on for one team. The history has no field for that. */
-    static boolean handsOnForTeam(String detail) {
-        return detail != null
-                && (detail.contains(Transition.WITHDRAWN_BY) || detail.contains(Transition.ASKS_FOR_NEXT));
+    private static boolean handsOn(String detail) {
+        return detail.contains(" withdrawn by ") || detail.contains(" asks for the next person");
     }
 
     /** A removal by a source has that source's own words, so it cannot be told from a recovery. */

@@ -28,19 +28,13 @@ public record Transition(
         String by,
         List<String> to,
         List<Circumstance> circumstances) {
-    /** Stands in the detail of a withdrawal, before the person. Stored. */
-    public static final String WITHDRAWN_BY = " withdrawn by ";
-
-    /** Stands in the detail of an escalation that a person has asked for, behind that person. Stored. */
-    public static final String ASKS_FOR_NEXT = " asks for the next person";
-
     public Transition {
         to = List.copyOf(to);
         circumstances =
                 circumstances == null ? EarlierTexts.circumstances(kind, detail, null) : List.copyOf(circumstances);
     }
 
-    /** One whose circumstances only its detail states, as in the stored history. */
+    /** One whose circumstances only its detail states, as in the history that an earlier release has stored. */
     public Transition(
             String alertId,
             long revision,
@@ -77,12 +71,12 @@ public record Transition(
         return kind == ChangeKind.ROUTED && !to.isEmpty();
     }
 
-    /** Whether a person has withdrawn an acknowledgement or passed the alert on. If that was for one team, only the detail tells. */
+    /** Whether a person has withdrawn an acknowledgement or passed the alert on. */
     public boolean handsOn() {
         return cause == Cause.COMMAND
                 && switch (kind) {
                     case ACK_EXPIRED, ESCALATED -> true;
-                    case ROUTED -> EarlierTexts.handsOnForTeam(detail);
+                    case ROUTED -> has(Circumstance.Kind.HANDED_ON);
                     default -> false;
                 };
     }

@@ -7,6 +7,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Because;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Circumstance;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
@@ -20,6 +21,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -48,8 +50,8 @@ final class CoalescedWriter {
             WHERE excluded.revision >= alert.revision
                 OR (alert.state = 'pending' AND excluded.began_at > alert.began_at)""";
     private static final String TRANSITION = """
-        INSERT INTO transition (alert_id, revision, seq, kind, at, cause, detail, by_whom, to_whom, reason)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (alert_id, revision, seq) DO NOTHING\
+        INSERT INTO transition (alert_id, revision, seq, kind, at, cause, detail, by_whom, to_whom, reason, circumstances)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (alert_id, revision, seq) DO NOTHING\
         """;
     private static final String LIFE = """
             INSERT INTO life (cluster, alert_type, subject, lives) VALUES (?, ?, ?, ?)
@@ -58,8 +60,8 @@ final class CoalescedWriter {
     private static final String LIFE_FLOOR = "UPDATE owner SET life_floor = ? WHERE cluster = ? AND life_floor < ?";
     private static final String NOTIFICATION = """
         INSERT INTO notification (alert_id, receiver, revision, change_kind, detail, is_first, created_at, state,
-            state_detail, next_attempt_at, tried, attempts, document, routed, urgency, packed, reason, spared)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (alert_id, receiver, revision) DO NOTHING\
+            state_detail, next_attempt_at, tried, attempts, document, routed, urgency, packed, reason, spared, circumstances)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (alert_id, receiver, revision) DO NOTHING\
         """;
     // what waits gets a copy of the alert before its row changes; what is over needs none
     private static final String COPY_ALERT_TO_WAITING = """
@@ -117,8 +119,7 @@ final class CoalescedWriter {
         }
     }
 
-    private void alerts(Connection connection, CoalescedWrites writes)
-            throws SQLException {
+    private void alerts(Connection connection, CoalescedWrites writes) throws SQLException {
         if (writes.alerts.isEmpty()) {
             return;
         }
@@ -143,15 +144,15 @@ final class CoalescedWriter {
                             t.detail(),
                             t.by(),
                             NameColumn.joined(t.to()),
-                            json.reason(t.reason()));
+                            json.reason(t.reason()),
+                            circumstances(t.circumstances()));
                 }
             }
             transitions.execute();
         }
     }
 
-    private static void alert(StatementBatch batch, Life life, byte[] bytes)
-            throws SQLException {
+    private static void alert(StatementBatch batch, Life life, byte[] bytes) throws SQLException {
         Alert alert = life.alert();
         Ack ack = alert.teamAcks().given().stream()
                 .map(TeamAcks.Given::ack)
@@ -188,6 +189,11 @@ final class CoalescedWriter {
                 handling.suppressedBy(),
                 handling.actedBy(),
                 AlertSummaries.labelsColumn(alert));
+    }
+
+    /** The column {@code circumstances}, which is never null. */
+    private String circumstances(List<Circumstance> circumstances) {
+        return circumstances.isEmpty() ? "" : json.circumstances(circumstances);
     }
 
     /** The column {@code other_rules}. */
@@ -245,8 +251,7 @@ final class CoalescedWriter {
         }
     }
 
-    private void notifications(Connection connection, CoalescedWrites writes)
-            throws SQLException {
+    private void notifications(Connection connection, CoalescedWrites writes) throws SQLException {
         if (writes.notifications.isEmpty()) {
             return;
         }
@@ -255,8 +260,9 @@ final class CoalescedWriter {
                 StatementBatch supersede = new StatementBatch(connection, SUPERSEDE)) {
             for (Notification n : writes.notifications) {
                 boolean waits = n.state() == NotificationState.PENDING;
-                boolean copied = waits
-                        && (!writes.holds(n.alert()) || !n.circumstances().isEmpty());
+                // a member of 0.4.0 finds the circumstances only in the copy
+                boolean copied =
+                        waits && (!writes.holds(n.alert()) || !n.circumstances().isEmpty());
                 batch.add(
                         n.alertId(),
                         n.receiver(),
@@ -275,7 +281,8 @@ final class CoalescedWriter {
                         DeliveryPriority.of(n),
                         copied ? packed.pack(n.alert(), n.circumstances()) : null,
                         json.reason(n.reason()),
-                        n.spared() ? 1 : 0);
+                        n.spared() ? 1 : 0,
+                        circumstances(n.circumstances()));
                 if (n.revision() > 1
                         && (waits || n.state() == NotificationState.SENT)
                         && DeliveryPlan.standsForOtherChanges(n.reason())) {

@@ -22,10 +22,11 @@ final class Rows {
     static final String NOTIFICATION =
             "n.document, n.receiver, n.change_kind, n.detail, n.is_first, n.created_at, n.state, n.state_detail,"
                     + " n.next_attempt_at, n.attempts, n.alert_id, n.revision, n.routed, n.packed,"
-                    + ofAlert("document") + ", " + ofAlert("packed") + ", n.reason, n.spared";
+                    + ofAlert("document") + ", " + ofAlert("packed") + ", n.reason, n.spared, n.circumstances";
 
     /** The columns that {@link #transition} reads. */
-    static final String TRANSITION = "alert_id, revision, kind, at, cause, detail, by_whom, to_whom, reason";
+    static final String TRANSITION =
+            "alert_id, revision, kind, at, cause, detail, by_whom, to_whom, reason, circumstances";
 
     /** The columns that {@link #alert(ResultSet)} reads. */
     static final String ALERT = "id, document, packed";
@@ -110,14 +111,23 @@ final class Rows {
                 circumstances(row));
     }
 
-    /** Those of a notification that waits with a copy of its alert; null for any other. */
+    /** Those of a notification. An earlier release has stored them only with a copy of the alert; null if there is none either. */
     private List<Circumstance> circumstances(ResultSet row) throws SQLException {
+        String column = row.getString(19);
         byte[] own = row.getBytes(14);
         try {
-            return own == null ? null : packed.circumstances(own);
+            return column == null && own != null ? packed.circumstances(own) : circumstances(column);
         } catch (RuntimeException fault) {
             throw unreadable("alert " + row.getString(11), fault);
         }
+    }
+
+    /** The column {@code circumstances}; null in a row of an earlier release, whose detail has to tell. */
+    private List<Circumstance> circumstances(String column) {
+        if (column == null) {
+            return null;
+        }
+        return column.isEmpty() ? List.of() : json.circumstances(column);
     }
 
     /**
@@ -180,7 +190,8 @@ final class Rows {
                 constant(Cause.class, row.getString(5)),
                 row.getString(6),
                 row.getString(7),
-                NameColumn.split(row.getString(8)));
+                NameColumn.split(row.getString(8)),
+                circumstances(row.getString(10)));
     }
 
     static Instant instant(ResultSet row, int column) throws SQLException {

@@ -78,7 +78,8 @@ final class Schema {
             "V30__ended_outages.sql 2093178940",
             "V31__lasting_readings.sql -209675531",
             "V32__draining_windows.sql 504972733",
-            "V33__edited_silences.sql 1060792276");
+            "V33__edited_silences.sql 1060792276",
+            "V34__circumstances.sql 1928172820");
 
     /** The version of the newest script. */
     static final int VERSION = SCRIPTS.size();

@@ -56,6 +56,8 @@ final class Version7 {
             "DROP INDEX alert_ended_outages",
             "DROP TABLE lasting_reading",
             "ALTER TABLE owner DROP COLUMN readings_epoch",
+            "ALTER TABLE transition DROP COLUMN circumstances",
+            "ALTER TABLE notification DROP COLUMN circumstances",
             "DELETE FROM schema_history WHERE installed_rank > 7");
 
     private Version7() {}

@@ -232,10 +232,13 @@ public final class Lifecycle {
             return update.reschedule(rows.schedule()).decision();
         } else if (signal instanceof Signal.Teams teams) {
             update.setAffected(teams.teams(), teams.paused());
-            return teams.detail() == null
-                    ? update.decision()
-                    : update.transition(ChangeKind.ROUTED, teams.cause(), teams.detail())
-                            .decision();
+            if (teams.detail() != null) {
+                update.transition(ChangeKind.ROUTED, teams.cause(), teams.detail());
+                if (teams.handsOn()) {
+                    update.stating(Circumstance.of(Circumstance.Kind.HANDED_ON));
+                }
+            }
+            return update.decision();
         } else if (signal instanceof Signal.Remind remind) {
             return remind(update, remind);
         } else if (signal instanceof Signal.Gone gone) {
@@ -516,7 +519,8 @@ public final class Lifecycle {
     private static Decision withdraw(AlertUpdate update, Signal.Withdraw signal, Instant now) {
         if (update.ack != null && update.isNormal() && !signal.atOnce()) {
             update.ack = update.ack.until(now);
-            update.transition(ChangeKind.ROUTED, Cause.COMMAND, signal.detail(update.ack));
+            update.transition(ChangeKind.ROUTED, Cause.COMMAND, signal.detail(update.ack))
+                    .stating(Circumstance.of(Circumstance.Kind.HANDED_ON));
         } else if (update.ack != null) {
             endAck(update, Cause.COMMAND, signal.detail(update.ack));
         }

@@ -12,7 +12,6 @@ import io.tocsin.model.Schedule;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
-import io.tocsin.model.Transition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -142,7 +141,7 @@ public sealed interface Signal {
         /** One line for the history and for notifications. */
         public String detail(Ack ack) {
             return withNote(
-                    "acknowledgement" + (ack.by().equals(by) ? "" : " of " + ack.by()) + Transition.WITHDRAWN_BY + by,
+                    "acknowledgement" + (ack.by().equals(by) ? "" : " of " + ack.by()) + " withdrawn by " + by,
                     message);
         }
     }
@@ -193,7 +192,7 @@ public sealed interface Signal {
         /** Why it follows a level, for people. */
         public String reason(int levelBefore) {
             if (by != null) {
-                return by + Transition.ASKS_FOR_NEXT;
+                return by + " asks for the next person";
             }
             return early
                     ? "No one is on call at level " + levelBefore
@@ -215,8 +214,10 @@ public sealed interface Signal {
      * @param paused whether their acknowledgements stop the escalation of the alert itself
      * @param cause what made this known
      * @param detail one line for the history; null if the change is not worth one
+     * @param handsOn whether a person has withdrawn the acknowledgement of a team, or passed the alert on for one
      */
-    record Teams(List<AffectedTeam> teams, boolean paused, Cause cause, String detail) implements Signal {}
+    record Teams(List<AffectedTeam> teams, boolean paused, Cause cause, String detail, boolean handsOn)
+            implements Signal {}
 
     /**
      * A firing alert is due to be repeated.

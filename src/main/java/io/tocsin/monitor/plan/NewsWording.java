@@ -91,13 +91,12 @@ final class NewsWording {
         if (word.isTaken()) {
             return new News(ChangeKind.ACK_EXPIRED, "no acknowledgement covers all of the problem");
         }
-        return notices.life.tracking().schedule().rise() == null
-                ? news(ChangeKind.FIRED, null, NEWLY_ROUTED).stating(Circumstance.mechanics(NEWLY_ROUTED))
-                : news(
-                        ChangeKind.RAISED,
-                        null,
-                        "from " + word.severity().wire() + " to "
-                                + alert.severity().wire());
+        if (notices.life.tracking().schedule().rise() == null) {
+            return news(ChangeKind.FIRED, null, NEWLY_ROUTED).stating(Circumstance.mechanics(NEWLY_ROUTED));
+        }
+        String rise =
+                "from " + word.severity().wire() + " to " + alert.severity().wire();
+        return news(ChangeKind.RAISED, null, rise).stating(Circumstance.mechanics(rise));
     }
 
     /** Whether a change concerns a receiver only because the delay of its row is over. */

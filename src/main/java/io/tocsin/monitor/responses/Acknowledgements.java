@@ -181,7 +181,7 @@ public final class Acknowledgements {
         List<AffectedTeam> all = ended.tracking().affected().stream()
                 .map(team -> teams.contains(team) ? team.acknowledged(ack, Set.of(from)) : team)
                 .toList();
-        Life after = alerts.respondBetweenReturns(ended, new Signal.Teams(all, false, Cause.COMMAND, null), now);
+        Life after = alerts.respondBetweenReturns(ended, new Signal.Teams(all, false, Cause.COMMAND, null, false), now);
         return new Answered(new Decision.NothingToStore(after), ack, AffectedTeam.names(teams));
     }
 

@@ -144,6 +144,7 @@ public final class TeamResponses {
             }
         }
         update.details.add(signal.detail(covered.get(0).ack()) + " (for " + TeamUpdates.names(covered) + ")");
+        update.handsOn = true;
         update.store(Cause.COMMAND);
     }
 

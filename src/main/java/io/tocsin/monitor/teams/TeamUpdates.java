@@ -121,6 +121,7 @@ public final class TeamUpdates {
         private final Instant now;
         final Map<String, AffectedTeam> teams = new LinkedHashMap<>();
         final List<String> details = new ArrayList<>();
+        boolean handsOn;
         private final Set<String> ownRows = new HashSet<>();
 
         /** The names that rules escalate the cause itself to, so far and next. */
@@ -591,6 +592,7 @@ public final class TeamUpdates {
                                 alert.id(),
                                 new RouteEvent(team.key(), RouteEvent.Kind.ESCALATED, to, detail, signal.by()));
                 details.add("escalated for " + Incident.name(sample) + ": " + detail);
+                handsOn |= signal.by() != null;
                 alerts.step().escalatedForTeam(alert.id(), level.rules());
             } else if (!names.isEmpty() && team.schedule().escalated().keySet().containsAll(names)) {
                 Instant called = Collections.min(
@@ -672,7 +674,7 @@ public final class TeamUpdates {
                     || !after.equals(cause.tracking().affected())
                     || !TeamAcks.of(after, paused).equals(alert.teamAcks())) {
                 String detail = details.isEmpty() ? null : Text.cut(String.join("; ", details), LONGEST_DETAIL);
-                teamsChanged(life, new Signal.Teams(after, paused, trigger, detail), now);
+                teamsChanged(life, new Signal.Teams(after, paused, trigger, detail, handsOn), now);
             }
         }
     }
