@@ -106,6 +106,7 @@ class ArchitectureTest {
             "monitor.escalation",
             "monitor.evidence",
             "monitor.plan",
+            "monitor.earlier",
             "monitor.alert");
 
     static List<String> coreFolders() {
@@ -231,6 +232,7 @@ class ArchitectureTest {
             evaluate.exceptions | model                               |                                         | which exceptions apply depends on names and labels alone
             evaluate.routes  | model oncall silence                   |                                         | which rows fit an alert at a time is a pure function
             monitor.alert    | model                                  |                                         | the lifecycle is a pure function
+            monitor.earlier  | model monitor.alert                    |                                         | old alerts are converted by pure functions
             monitor.outage   | model evaluate.. silence monitor.alert monitor.registry monitor.coverage |                        | outages are found from alerts, which only rules and lifecycle change
             monitor.plan     | model oncall store.outbox              |                                         | who is told of a change is decided without SQL, threads and clock
             monitor.simulate | model bus platform.json evaluate.. oncall silence monitor monitor.registry monitor.teams monitor.notifications store store.outbox | io.vertx.core.json           | runs monitors off line: no clock, no bus, no disk
@@ -270,10 +272,11 @@ class ArchitectureTest {
             evaluate.parse  | evaluate.declared evaluate.exceptions      | org.kie.api.. org.drools.drl.. org.kie.internal.builder.conf | reads the text of rules by its syntax tree; the parser takes its language level from that one internal package
             evaluate.tables | evaluate.parse evaluate.routes evaluate.exceptions | org.kie.api..                  | reads tables, and writes the rules that their rows stand for
             evaluate.checks | evaluate.parse evaluate.tables               | org.kie.api.. org.drools.drl..       | judges rules by their text
-            evaluate.rules  | evaluate.parse evaluate.tables evaluate.checks evaluate.routes evaluate.exceptions | org.kie.api.. org.drools.drl.. | loads a folder without compiling it
+            evaluate.earlier | evaluate.parse evaluate.routes            | org.kie.api.. org.drools.drl..       | adapts the texts and annotations of earlier releases
+            evaluate.rules  | evaluate.earlier evaluate.parse evaluate.tables evaluate.checks evaluate.routes evaluate.exceptions | org.kie.api.. org.drools.drl.. | loads a folder without compiling it
             evaluate.engine | evaluate.declared evaluate.parse evaluate.rules evaluate.exceptions         | org.kie.. org.drools.. org.objectweb.asm.. | everything beyond the public API of Drools is here, so that an upgrade concerns one folder
             evaluate.why    | evaluate.parse evaluate.rules evaluate.engine evaluate.exceptions | org.kie.api.. org.drools.model.. com.github.javaparser.. | explains a rule by its model
-            evaluate        | evaluate.declared evaluate.routes evaluate.exceptions evaluate.parse evaluate.tables evaluate.rules evaluate.engine evaluate.why platform.binary | org.kie.api.. org.drools.model..    | runs sessions by the public API
+            evaluate        | evaluate.declared evaluate.earlier evaluate.routes evaluate.exceptions evaluate.parse evaluate.tables evaluate.rules evaluate.engine evaluate.why platform.binary | org.kie.api.. org.drools.model..    | runs sessions by the public API
             """)
     void evaluateIsLayered(String area, String ours, String drools, String reason) {
         List<String> allowed =

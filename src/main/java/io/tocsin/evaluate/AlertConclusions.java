@@ -1,12 +1,12 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.evaluate.earlier.OlderRules;
 import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.evaluate.parse.RuleMarks;
 import io.tocsin.evaluate.routes.DefaultNames;
 import io.tocsin.evaluate.routes.FallbackWarning;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
-import io.tocsin.evaluate.rules.OlderRules;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Consequence;
 import io.tocsin.model.Escalation;

@@ -2,12 +2,12 @@ package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.declared.ConcludedFact;
 import io.tocsin.evaluate.declared.ConcludedFacts;
+import io.tocsin.evaluate.earlier.OlderRules;
 import io.tocsin.evaluate.engine.AccumulatedFacts;
 import io.tocsin.evaluate.engine.MatchConclusions;
 import io.tocsin.evaluate.engine.MatchedFacts;
 import io.tocsin.evaluate.engine.StaleMatchCleaner;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
-import io.tocsin.evaluate.rules.OlderRules;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Finding;

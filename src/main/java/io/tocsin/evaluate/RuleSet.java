@@ -2,6 +2,7 @@ package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.declared.ConcludedFact;
 import io.tocsin.evaluate.declared.ConcludedFacts;
+import io.tocsin.evaluate.earlier.OlderRules;
 import io.tocsin.evaluate.engine.AlphaFilter;
 import io.tocsin.evaluate.engine.CompileErrors;
 import io.tocsin.evaluate.engine.CompiledRules;
@@ -25,7 +26,6 @@ import io.tocsin.evaluate.parse.StaleReadings;
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.evaluate.rules.DrlFiles;
-import io.tocsin.evaluate.rules.OlderRules;
 import io.tocsin.evaluate.rules.ReadMetrics;
 import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.tables.LimitDrl;

@@ -77,7 +77,7 @@ public final class SqlStore implements Store {
     private final RecordStore<UsedLink> usedLinks;
     private final RecordStore<ServiceIncident> serviceIncidents;
     private final Retention retention;
-    private final DocumentUpgrade documentUpgrade;
+    private final EarlierAlertPacker earlierAlerts;
     private final PackedLife packedLife = new PackedLife();
 
     /** What {@link #close} closes, the last one first. */
@@ -159,7 +159,7 @@ public final class SqlStore implements Store {
         this.usedLinks = new SqlRecords<>(RecordTable.USED_LINKS, reader, writer);
         this.serviceIncidents = new SqlRecords<>(RecordTable.SERVICE_INCIDENTS, reader, writer);
         this.retention = new Retention(settings.keep(), writer, reader, meters);
-        this.documentUpgrade = new DocumentUpgrade(reader, writer, rows);
+        this.earlierAlerts = new EarlierAlertPacker(reader, writer, rows);
     }
 
     /**
@@ -456,7 +456,7 @@ public final class SqlStore implements Store {
 
     @Override
     public int packOldAlerts() {
-        return documentUpgrade.packNext();
+        return earlierAlerts.packNext();
     }
 
     @Override

@@ -20,6 +20,8 @@
  *   <li>{@link io.tocsin.store.kept.NoteStore} keeps the notes on alerts, and their verdicts.
  *   <li>{@link AlertSummaries}, {@link MessageLog} and {@link DutyLog} have what reports read, and {@link ProblemFolding} says
  *       which alerts are one problem.
+ *   <li>{@link EarlierAlertPacker} packs the alerts that 0.1.0 has stored as text, and {@link RollingUpgradeCheck} refuses to migrate
+ *       the database under a member that is too old.
  *   <li>{@link Retention} deletes what is too old.
  *   <li>{@link DegradedMode} goes on without the database, and {@link TemporaryDatabase} without a writable folder.
  *   <li>{@link Rewinds} notices that PostgreSQL has gone back in time, and stores again what it has lost.

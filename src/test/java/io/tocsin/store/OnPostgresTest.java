@@ -14,7 +14,7 @@ class OnPostgresTest {
     }
 
     @Nested
-    class Documents extends DocumentUpgradeTest {
+    class Documents extends EarlierAlertPackerTest {
         Documents() {
             backing = TestDatabase.POSTGRESQL;
         }

@@ -1,5 +1,6 @@
 package io.tocsin.collect.metrics;
 
+import io.tocsin.collect.earlier.OlderMappings;
 import io.tocsin.collect.metrics.ExporterSettings.Bucket;
 import io.tocsin.collect.metrics.ExporterSettings.Computed;
 import io.tocsin.collect.metrics.ExporterSettings.Term;
@@ -138,7 +139,7 @@ public final class ExportersReader {
                     SECTION,
                     "cannot be read: " + Text.clean(fault.getMessage()));
         }
-        OlderMappings.complete(all, report);
+        OlderMappings.complete(all, name -> shipped(name, report));
         root.entries().put(SECTION, new YamlNode.Entry(SettingPlace.NOWHERE, all));
     }
 

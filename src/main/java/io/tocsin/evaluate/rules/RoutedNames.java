@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.earlier.OlderRules;
 import io.tocsin.evaluate.parse.RuleMarks;
 import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.routes.DefaultNames;

@@ -2,6 +2,9 @@ package io.tocsin.evaluate.rules;
 
 import io.tocsin.evaluate.checks.ConflictCheck;
 import io.tocsin.evaluate.checks.DeclaredFactCheck;
+import io.tocsin.evaluate.earlier.DefaultFacts;
+import io.tocsin.evaluate.earlier.OlderRules;
+import io.tocsin.evaluate.earlier.SplitDefaults;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.parse.DeclaredTypes;
 import io.tocsin.evaluate.parse.DrlText;
@@ -205,7 +208,7 @@ public final class RuleFiles {
 
     /** The marks of the rules that have any, by name; only without errors. */
     public Map<String, RuleMarks> marks() {
-        return new OlderRules(this).marks();
+        return new OlderRules(rules).marks();
     }
 
     /** The DRL that each row of a limit table stands for, by the name of the row. */
@@ -358,7 +361,7 @@ public final class RuleFiles {
         if (!limits().isEmpty()) {
             texts.put(LimitDrl.FILE, LimitDrl.rules(limits()));
         }
-        if (new OlderRules(this).lacksDiskCause()) {
+        if (new OlderRules(rules).lacksDiskCause(names, alertTypes(), factTypes())) {
             texts.put(OlderRules.FILE, OlderRules.DISK_CAUSE);
         }
         return texts;

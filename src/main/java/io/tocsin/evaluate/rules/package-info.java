@@ -9,9 +9,6 @@
  *       the text that the compiler gets.
  *   <li>{@link RuleInputs} reads from a rule which readings it needs, and {@link ReadMetrics} which metrics any rule
  *       reads.
- *   <li>{@link OlderRules} supplies annotations and the disk cause to the files of earlier releases.
- *       {@link DefaultFacts} supplies a file of shared facts that is missing, and
- *       {@link SplitDefaults} leaves out a file whose rules are still in their former one.
  *   <li>{@link ExceptionAdvice} writes rows for {@code tune}.
  * </ul>
  */

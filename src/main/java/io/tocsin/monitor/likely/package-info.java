@@ -9,7 +9,6 @@
  *   <li>{@link RepairWait} decides when an alert pages that outlasts its cause.
  *   <li>{@link GroupWording} says which other alerts a message names, and {@link CauseNaming} which of them as the cause.
  *   <li>{@link GroupEndings} has a resolution say what still fails, and the last one reach all who have read that.
- *   <li>{@link StoredGuesses} turns what 0.2.0 has stored into groups.
  * </ul>
  */
 package io.tocsin.monitor.likely;

@@ -7,6 +7,7 @@ import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Standing;
+import io.tocsin.monitor.earlier.LegacySubject;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.store.ClusterSnapshot;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.tocsin.Slow;
 import io.tocsin.evaluate.DamagedRuleFile;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.earlier.SplitDefaults;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.RuleProblems;
 import java.nio.charset.StandardCharsets;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.earlier.DefaultFacts;
+import io.tocsin.evaluate.earlier.SplitDefaults;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.monitor.MonitorFixture;

@@ -3,6 +3,7 @@ package io.tocsin.evaluate.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Releases;
+import io.tocsin.evaluate.earlier.OlderRules;
 import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.parse.RuleFolder;

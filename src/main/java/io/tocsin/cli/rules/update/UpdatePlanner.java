@@ -4,7 +4,7 @@ import io.tocsin.cli.rules.update.UpdatePlan.Entry;
 import io.tocsin.cli.rules.update.UpdatePlan.Outcome;
 import io.tocsin.cli.rules.update.merge.Conflict;
 import io.tocsin.cli.rules.update.merge.FileMerge;
-import io.tocsin.evaluate.rules.SplitDefaults;
+import io.tocsin.evaluate.earlier.SplitDefaults;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

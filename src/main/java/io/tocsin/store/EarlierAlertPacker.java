@@ -10,10 +10,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Packs the alerts that an earlier version stored as text. Each slice is a transaction of its own between those of the clusters,
- * so it can end at any time and goes on with the next start. Rows can be read in either form meanwhile.
+ * so it can end at any time and goes on with the next start. Rows can be read in either form meanwhile. It is in this
+ * package because it needs the write thread.
  */
-final class DocumentUpgrade {
-    private static final Logger LOG = LoggerFactory.getLogger(DocumentUpgrade.class);
+final class EarlierAlertPacker {
+    private static final Logger LOG = LoggerFactory.getLogger(EarlierAlertPacker.class);
     private static final int SLICE = 250;
 
     /** The most slices at a time: a second or two. */
@@ -36,7 +37,7 @@ final class DocumentUpgrade {
     private String after = "";
     private boolean finished;
 
-    DocumentUpgrade(ReadPool reader, WriteThread writer, Rows rows) {
+    EarlierAlertPacker(ReadPool reader, WriteThread writer, Rows rows) {
         this.reader = reader;
         this.writer = writer;
         this.rows = rows;

@@ -1,4 +1,4 @@
-package io.tocsin.evaluate.rules;
+package io.tocsin.evaluate.earlier;
 
 import io.tocsin.evaluate.parse.DrlText;
 import io.tocsin.evaluate.parse.FactDeclaration;
@@ -25,9 +25,9 @@ import java.util.stream.Stream;
  * leave any mix of old, new and deleted default files. Without {@code facts/votes.drl}, a newer {@code quorum/quorum_lost.drl} would
  * keep the whole folder from compiling, and with only the declaration it would never page.
  */
-final class DefaultFacts {
+public final class DefaultFacts {
     /** A file may use those after it. */
-    static final List<String> FILES = List.of("facts/votes.drl", "facts/services.drl", "facts/checks.drl");
+    public static final List<String> FILES = List.of("facts/votes.drl", "facts/services.drl", "facts/checks.drl");
 
     private static final List<Shipped> SHIPPED =
             FILES.stream().map(DefaultFacts::read).toList();
@@ -39,7 +39,7 @@ final class DefaultFacts {
     private final List<RuleProblem> warnings = new ArrayList<>();
 
     /** Completes the texts of a folder, by file name. */
-    DefaultFacts(Map<String, String> written) {
+    public DefaultFacts(Map<String, String> written) {
         texts = new LinkedHashMap<>(written);
         SHIPPED.stream().filter(one -> !written.containsKey(one.file)).forEach(this::supplyIfUsed);
     }
@@ -89,12 +89,12 @@ final class DefaultFacts {
     }
 
     /** The texts of the folder, with the files that it lacks. */
-    Map<String, String> texts() {
+    public Map<String, String> texts() {
         return texts;
     }
 
     /** One for each file that is supplied. */
-    List<RuleProblem> warnings() {
+    public List<RuleProblem> warnings() {
         return warnings;
     }
 }

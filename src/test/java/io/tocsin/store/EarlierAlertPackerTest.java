@@ -31,7 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Alerts that version 7 of the schema stored as text are read as they are, and packed in the background. */
 @Execution(ExecutionMode.CONCURRENT)
-class DocumentUpgradeTest {
+class EarlierAlertPackerTest {
     /** More than one slice. */
     private static final int ALERTS = 600;
 
@@ -207,5 +207,4 @@ class DocumentUpgradeTest {
                     .containsExactly(fired.alert(), answered.alert());
         }
     }
-
 }

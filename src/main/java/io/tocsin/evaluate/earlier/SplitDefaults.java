@@ -1,4 +1,4 @@
-package io.tocsin.evaluate.rules;
+package io.tocsin.evaluate.earlier;
 
 import io.tocsin.evaluate.parse.RuleProblem;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ public final class SplitDefaults {
     private final List<RuleProblem> warnings = new ArrayList<>();
 
     /** Of the texts of a folder, by file name. */
-    SplitDefaults(Map<String, String> written) {
+    public SplitDefaults(Map<String, String> written) {
         texts = new LinkedHashMap<>(written);
         PARTS.stream().filter(written::containsKey).forEach(this::leaveOutIfInTheWay);
     }
@@ -74,12 +74,12 @@ public final class SplitDefaults {
     }
 
     /** The texts of the folder, without the files that are left out. */
-    Map<String, String> texts() {
+    public Map<String, String> texts() {
         return texts;
     }
 
     /** One for each file that is left out. */
-    List<RuleProblem> warnings() {
+    public List<RuleProblem> warnings() {
         return warnings;
     }
 }

@@ -1,4 +1,4 @@
-package io.tocsin.monitor.likely;
+package io.tocsin.monitor.earlier;
 
 import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;

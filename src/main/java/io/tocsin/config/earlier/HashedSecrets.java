@@ -1,4 +1,4 @@
-package io.tocsin.config;
+package io.tocsin.config.earlier;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -12,10 +12,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Completes a {@link LastInForce} copy of an earlier release. Such a copy has only the length and a salted hash of each secret, by
+ * Completes an earlier release's copy of the configuration that was last in force. Such a copy has only the length and a salted hash of each secret, by
  * which the secret is found in the edited file, even if that is no valid YAML.
  */
-final class HashedSecrets {
+public final class HashedSecrets {
     private static final String LENGTH = "length";
 
     private final Path edited;
@@ -23,17 +23,18 @@ final class HashedSecrets {
     /** The text of the file, followed by its values without their quoting; null until it is needed. */
     private String text;
 
-    HashedSecrets(Path edited) {
+    /** @param edited the configuration file as it is now */
+    public HashedSecrets(Path edited) {
         this.edited = edited;
     }
 
     /** Whether a node stands for a secret. Nothing else in a copy has a number, as values are copied as text. */
-    static boolean isHashed(JsonNode json) {
+    public static boolean isHashed(JsonNode json) {
         return json.path(LENGTH).isInt();
     }
 
     /** Replaces the hashes in a tree by their secrets, as far as the edited file has them. */
-    JsonNode restored(JsonNode json) {
+    public JsonNode restored(JsonNode json) {
         if (isHashed(json)) {
             return find(json);
         }

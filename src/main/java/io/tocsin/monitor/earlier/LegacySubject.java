@@ -1,4 +1,4 @@
-package io.tocsin.monitor.settle;
+package io.tocsin.monitor.earlier;
 
 import io.tocsin.model.Because;
 import io.tocsin.model.ComponentHealth;
@@ -21,11 +21,11 @@ import java.util.TreeMap;
  * The subjects under which version 0.1.0 opened alerts: without the labels of most types, and with names joined as they
  * are. An alert that it left open continues under the subject of today.
  */
-final class LegacySubject {
+public final class LegacySubject {
     private LegacySubject() {}
 
     /** The subject of an alert about a fact in version 0.1.0; null if it had none. */
-    static String of(Object fact) {
+    public static String of(Object fact) {
         if (fact instanceof Source source) {
             return source.check() == null ? source.node() : source.node() + "/" + source.check();
         }
@@ -69,7 +69,7 @@ final class LegacySubject {
     }
 
     /** The reasons of an alert, except those on a trend that has another key today: the finding on it replaces them. */
-    static List<Because> withoutTrends(Life life, Object fact) {
+    public static List<Because> withoutTrends(Life life, Object fact) {
         String series = Because.series(fact);
         return life.because().stream()
                 .filter(because ->
@@ -78,7 +78,7 @@ final class LegacySubject {
     }
 
     /** Whether a reason that version 0.1.0 stored is about the series or source of a fact. */
-    static boolean reads(Because because, Object fact) {
+    public static boolean reads(Because because, Object fact) {
         String series = Because.series(fact);
         return because.facts().stream()
                 .anyMatch(other -> series == null

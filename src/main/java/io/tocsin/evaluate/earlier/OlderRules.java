@@ -1,4 +1,4 @@
-package io.tocsin.evaluate.rules;
+package io.tocsin.evaluate.earlier;
 
 import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.parse.RuleMarks;
@@ -26,10 +26,10 @@ import java.util.stream.Collectors;
  */
 public final class OlderRules {
     /** The name under which {@link #DISK_CAUSE} is compiled. */
-    static final String FILE = "(older rules)";
+    public static final String FILE = "(older rules)";
 
     /** As {@code rules/cause/disk.drl}, in the form that the compiler gets. */
-    static final String DISK_CAUSE = """
+    public static final String DISK_CAUSE = """
             package rules;
             import io.tocsin.model.*;
             rule "a disk that fills is a consequence of its usage"
@@ -116,12 +116,11 @@ public final class OlderRules {
     private static final Map<String, Released> BY_TITLE =
             CAUSES.stream().collect(Collectors.toMap(Released::title, one -> one));
 
-    private final RuleFiles files;
     private final Map<String, RuleInfo> rules;
 
-    OlderRules(RuleFiles files) {
-        this.files = files;
-        this.rules = files.rules();
+    /** For the rules of a folder, by name. */
+    public OlderRules(Map<String, RuleInfo> rules) {
+        this.rules = rules;
     }
 
     private static Released early(String file, String title) {
@@ -133,7 +132,7 @@ public final class OlderRules {
     }
 
     /** The marks of the rules that have any, written or supplied, by name. Only for rules without errors. */
-    Map<String, RuleMarks> marks() {
+    public Map<String, RuleMarks> marks() {
         Map<String, RuleMarks> marks = new HashMap<>(Map.of(DISK_TITLE, DISK_MARKS));
         rules.forEach((name, rule) -> marks.put(name, RuleMarks.of(annotations(rule))));
         marks.values().removeIf(RuleMarks.NONE::equals);
@@ -147,7 +146,7 @@ public final class OlderRules {
     }
 
     /** The two marks of a rule that say how it routes, which even a rule with errors has. */
-    static RuleMarks routingMarks(RuleInfo rule) {
+    public static RuleMarks routingMarks(RuleInfo rule) {
         Map<String, String> all = new HashMap<>(RuleAttributes.annotations(rule));
         if (FALLBACKS.contains(rule.ref().name())) {
             all.putIfAbsent(RuleMarks.FALLBACK, "");
@@ -193,12 +192,15 @@ public final class OlderRules {
     /**
      * Whether the folder is from before the disk cause was a file. It is not if most of its default cause rules have today's annotation:
      * then the user has deleted the file. A single file that was copied from a newer release does not decide.
+     *
+     * @param files the names of its files
+     * @param alertTypes those that its rules raise
+     * @param factTypes those that its rules read
      */
-    boolean lacksDiskCause() {
+    public boolean lacksDiskCause(List<String> files, Set<String> alertTypes, Set<Class<?>> factTypes) {
         // an alert that another system sends may have any type
-        boolean mayFill =
-                files.alertTypes().contains(DISK_FULL) || files.factTypes().contains(ExternalAlert.class);
-        if (!mayFill || rules.containsKey(DISK_TITLE) || files.names().contains(DISK_FILE)) {
+        boolean mayFill = alertTypes.contains(DISK_FULL) || factTypes.contains(ExternalAlert.class);
+        if (!mayFill || rules.containsKey(DISK_TITLE) || files.contains(DISK_FILE)) {
             return false;
         }
         List<RuleInfo> defaults = BY_TITLE.keySet().stream()

@@ -1,8 +1,8 @@
-package io.tocsin.collect.metrics;
+package io.tocsin.collect.earlier;
 
-import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.YamlNode;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Keeps the alerts of earlier releases working beside a mapping that a site has edited, and that an upgrade therefore keeps.
@@ -13,7 +13,7 @@ import java.util.List;
  *
  * <p>A file without the section {@code work} or {@code replica} gets the shipped one too. An empty section switches that off.
  */
-final class OlderMappings {
+public final class OlderMappings {
     private static final String METRIC = "metric";
 
     /** A reading of a shipped file that has taken the place of an exporter's own metric in a released alert. */
@@ -51,25 +51,26 @@ final class OlderMappings {
      * Adds each such reading to the site's version of its file, unless one of the site's files has it.
      *
      * @param files the site's mappings by their names
+     * @param shipped gives today's default mapping of a name
      */
-    static void complete(YamlNode.Mapping files, ProblemCollector report) {
+    public static void complete(YamlNode.Mapping files, Function<String, YamlNode> shipped) {
         for (Successor successor : SUCCESSORS) {
             if (files.get(successor.file()) instanceof YamlNode.Mapping own
                     && files.entries().values().stream().noneMatch(file -> entry(file.value(), successor) != null)) {
-                add(own, successor, entry(ExportersReader.shipped(successor.file(), report), successor));
+                add(own, successor, entry(shipped.apply(successor.file()), successor));
             }
         }
-        addSection(files, WorkReader.WORK, WITH_WORK, report);
-        addSection(files, WorkReader.REPLICA, WITH_REPLICA, report);
+        addSection(files, "work", WITH_WORK, shipped);
+        addSection(files, "replica", WITH_REPLICA, shipped);
     }
 
     private static void addSection(
-            YamlNode.Mapping files, String section, List<String> names, ProblemCollector report) {
+            YamlNode.Mapping files, String section, List<String> names, Function<String, YamlNode> shipped) {
         for (String name : names) {
             if (files.get(name) instanceof YamlNode.Mapping own
                     && !own.entries().containsKey(section)
-                    && ExportersReader.shipped(name, report) instanceof YamlNode.Mapping shipped) {
-                own.entries().put(section, shipped.entries().get(section));
+                    && shipped.apply(name) instanceof YamlNode.Mapping present) {
+                own.entries().put(section, present.entries().get(section));
             }
         }
     }
