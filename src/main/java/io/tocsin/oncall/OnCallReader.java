@@ -116,7 +116,11 @@ public final class OnCallReader {
                             rotas,
                             personSettings,
                             countryCodes(section),
-                            section.value("shift_notices"))
+                            section.value("shift_notices"),
+                            Map.of(),
+                            null,
+                            null,
+                            Set.of())
                     .withAckFor(section.value("ack_for"))
                     .withHolidays(holidays);
         }

@@ -60,7 +60,8 @@ public record OnCallSettings(
         Duration ackFor,
         Set<LocalDate> holidays) {
     /** Rules name receivers only. */
-    public static final OnCallSettings NONE = new OnCallSettings(Map.of(), Map.of(), Map.of());
+    public static final OnCallSettings NONE =
+            new OnCallSettings(Map.of(), Map.of(), Map.of(), Map.of(), null, false, Map.of(), null, null, Set.of());
 
     public OnCallSettings {
         routedLike = Map.copyOf(routedLike);
@@ -70,55 +71,6 @@ public record OnCallSettings(
         countryCodes = countryCodes == null ? null : List.copyOf(countryCodes);
         defaultRoutes = Map.copyOf(defaultRoutes);
         holidays = Set.copyOf(holidays);
-    }
-
-    /** Without holidays. */
-    public OnCallSettings(
-            Map<String, String> routedLike,
-            Map<String, List<Contact>> people,
-            Map<String, Rota> rotas,
-            Map<String, PersonSettings> personSettings,
-            List<String> countryCodes,
-            boolean shiftNotices,
-            Map<String, DefaultRoute> defaultRoutes,
-            TimeZones zones,
-            Duration ackFor) {
-        this(
-                routedLike,
-                people,
-                rotas,
-                personSettings,
-                countryCodes,
-                shiftNotices,
-                defaultRoutes,
-                zones,
-                ackFor,
-                Set.of());
-    }
-
-    /** Without time zones, and without receivers that have the key {@code alerts}. */
-    public OnCallSettings(
-            Map<String, String> routedLike,
-            Map<String, List<Contact>> people,
-            Map<String, Rota> rotas,
-            Map<String, PersonSettings> personSettings,
-            List<String> countryCodes,
-            boolean shiftNotices) {
-        this(routedLike, people, rotas, personSettings, countryCodes, shiftNotices, Map.of(), null, null);
-    }
-
-    /** People may enter any number, and are not told of their shifts. */
-    public OnCallSettings(
-            Map<String, String> routedLike,
-            Map<String, List<Contact>> people,
-            Map<String, Rota> rotas,
-            Map<String, PersonSettings> personSettings) {
-        this(routedLike, people, rotas, personSettings, null, false);
-    }
-
-    /** People have receivers, and nothing else. */
-    public OnCallSettings(Map<String, String> routedLike, Map<String, List<Contact>> people, Map<String, Rota> rotas) {
-        this(routedLike, people, rotas, Map.of());
     }
 
     /**
@@ -142,14 +94,9 @@ public record OnCallSettings(
         private static final Duration SHORTEST_INTERVAL = Duration.ofMinutes(1);
         private static final Duration LONGEST_INTERVAL = Duration.ofHours(24);
 
-        /** One for any severity. */
-        public Contact(String receiver, Duration after, Duration every) {
-            this(receiver, after, every, null);
-        }
-
         /** One that is not repeated. */
         public Contact(String receiver, Duration after) {
-            this(receiver, after, null);
+            this(receiver, after, null, null);
         }
 
         /**
@@ -354,11 +301,6 @@ public record OnCallSettings(
             }
         }
 
-        /** Shifts of one length, of which the first is that of the first person. */
-        public Layer(List<String> people, LocalDateTime first, Duration length, boolean begins, List<Hours> hours) {
-            this(people, first, new Cadence.Fixed(length), begins, hours, Order.Counted.BY_TURNS);
-        }
-
         /** How long a shift lasts by the wall clock. For shifts of calendar months, this is their average length. */
         public Duration length() {
             return every instanceof Cadence.Monthly monthly
@@ -451,11 +393,6 @@ public record OnCallSettings(
                 throw new IllegalArgumentException("hours need a day");
             }
             days = Set.copyOf(days);
-        }
-
-        /** Hours that do not name {@code holiday}. */
-        public Hours(Set<DayOfWeek> days, LocalTime from, LocalTime to) {
-            this(days, from, to, false);
         }
 
         /**

@@ -40,11 +40,6 @@ public record PersonSettings(
         ways = Set.copyOf(ways);
     }
 
-    /** Without defaults. */
-    public PersonSettings(String phone, List<Contact> contacts, QuietHours quietHours, ZoneId zone, Set<WayKind> ways) {
-        this(phone, contacts, quietHours, zone, ways, Defaults.NONE);
-    }
-
     /**
      * What the section {@code oncall} says for all people.
      *

@@ -36,7 +36,8 @@ final class Turns {
         boolean onlyHolidays =
                 layer.hours().stream().allMatch(hours -> hours.days().isEmpty());
         List<Hours> weekly = layer.hours().stream()
-                .map(hours -> onlyHolidays ? new Hours(Set.of(DayOfWeek.values()), hours.from(), hours.to()) : hours)
+                .map(hours ->
+                        onlyHolidays ? new Hours(Set.of(DayOfWeek.values()), hours.from(), hours.to(), false) : hours)
                 .toList();
         int turns = 0;
         for (int i = 0; i < begun.length; i++) {

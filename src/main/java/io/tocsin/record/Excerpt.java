@@ -2,6 +2,7 @@ package io.tocsin.record;
 
 import io.tocsin.model.Limit;
 import io.tocsin.model.Telemetry;
+import io.tocsin.oncall.OnCallSettings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
@@ -11,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
@@ -60,7 +62,10 @@ public record Excerpt(RecordingHeader header, String cluster, Instant from, Inst
                 1_000_000,
                 Duration.ofSeconds(10),
                 Set.of("log"),
-                Map.of());
+                Map.of(),
+                ZoneOffset.UTC,
+                List.of(),
+                OnCallSettings.NONE);
         return new Excerpt(defaults, cluster, from, to, List.of(new RecordingEntry.Gap(0, from, 0, 0, reason)));
     }
 

@@ -50,18 +50,6 @@ public sealed interface RecordingEntry {
             ruleTexts = Map.copyOf(ruleTexts);
         }
 
-        /** Under the settings of the file's header, without silences and readings. */
-        public Opened(
-                int lane,
-                Instant at,
-                String cluster,
-                String ruleHash,
-                ClusterSnapshot snapshot,
-                boolean continued,
-                Map<String, String> ruleTexts) {
-            this(lane, at, cluster, ruleHash, snapshot, continued, ruleTexts, null);
-        }
-
         /** The newest reading of each series at that time; empty unless the monitor was already open. */
         public List<Reading> readings() {
             return detail == null || detail.resume() == null

@@ -68,32 +68,6 @@ public record RecordingHeader(
         }
     }
 
-    /** With the time zone UTC, without transient nodes, for rules that route to receivers only. */
-    public RecordingHeader(
-            Instant recording,
-            int number,
-            String ruleHash,
-            Duration defaultTtl,
-            Duration staleAfter,
-            int maxSeries,
-            Duration timingWindow,
-            Set<String> receivers,
-            Map<String, Topology> topologies) {
-        this(
-                recording,
-                number,
-                ruleHash,
-                defaultTtl,
-                staleAfter,
-                maxSeries,
-                timingWindow,
-                receivers,
-                topologies,
-                ZoneOffset.UTC,
-                List.of(),
-                OnCallSettings.NONE);
-    }
-
     /** The header of the next file. */
     RecordingHeader next() {
         return new RecordingHeader(

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.oncall.OnCall;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallReader;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Hours;
-import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.PersonSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +92,7 @@ class OnCallConfigTest {
         Settings settings = ConfigLoader.loadValidParts(file, Map.of(), Map.of(), Overrides.NONE)
                 .settings();
         assertThat(settings.onCall().people().get("ann"))
-                .containsExactly(new Contact("ann/push", Duration.ofMinutes(1), Duration.ofMinutes(10)));
+                .containsExactly(new Contact("ann/push", Duration.ofMinutes(1), Duration.ofMinutes(10), null));
     }
 
     @ParameterizedTest
@@ -145,13 +145,13 @@ class OnCallConfigTest {
         LocalDateTime anyMonday = LocalDateTime.parse("2024-01-01T09:00");
         assertThat(onCall.rotas().get("oncall").layers())
                 .containsExactly(
-                        new Layer(
+                        OnCallFixtures.layer(
                                 List.of("ann", "bob"),
                                 LocalDateTime.parse("2026-12-21T08:30"),
                                 Duration.ofDays(7),
                                 true,
                                 List.of()),
-                        new Layer(
+                        OnCallFixtures.layer(
                                 List.of("bob"),
                                 anyMonday,
                                 Duration.ofDays(1),
@@ -159,8 +159,9 @@ class OnCallConfigTest {
                                 List.of(new Hours(
                                         EnumSet.range(DayOfWeek.MONDAY, DayOfWeek.FRIDAY),
                                         LocalTime.of(9, 0),
-                                        LocalTime.of(17, 0)))),
-                        new Layer(
+                                        LocalTime.of(17, 0),
+                                        false))),
+                        OnCallFixtures.layer(
                                 List.of("ann"),
                                 anyMonday,
                                 Duration.ofHours(12),
@@ -169,13 +170,15 @@ class OnCallConfigTest {
                                         new Hours(
                                                 EnumSet.range(DayOfWeek.FRIDAY, DayOfWeek.SUNDAY),
                                                 LocalTime.MIDNIGHT,
-                                                LocalTime.MIDNIGHT),
+                                                LocalTime.MIDNIGHT,
+                                                false),
                                         new Hours(
                                                 EnumSet.of(DayOfWeek.WEDNESDAY),
                                                 LocalTime.of(22, 0),
-                                                LocalTime.MIDNIGHT))));
+                                                LocalTime.MIDNIGHT,
+                                                false))));
         assertThat(onCall.rotas().get("manager").layers())
-                .containsExactly(new Layer(List.of("bob"), anyMonday, Duration.ofDays(7), false, List.of()));
+                .containsExactly(OnCallFixtures.layer(List.of("bob"), anyMonday, Duration.ofDays(7), false, List.of()));
     }
 
     @Test

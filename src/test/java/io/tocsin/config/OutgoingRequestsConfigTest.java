@@ -3,6 +3,7 @@ package io.tocsin.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.tocsin.collect.probe.ProbeFixtures;
 import io.tocsin.collect.probe.ProbeSettings;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.connect.ProxySettings.Proxy;
@@ -96,7 +97,7 @@ class OutgoingRequestsConfigTest {
 
         Path secret = Files.writeString(folder.resolve("url"), "http://user:p%40ss@n1/\n");
         assertThat(probe(load(entry.formatted("follow_redirects: false, http_file: " + secret), Map.of())))
-                .isEqualTo(new ProbeSettings.Http(URI.create("http://user:p%40ss@n1/"), 0, null));
+                .isEqualTo(ProbeFixtures.http(URI.create("http://user:p%40ss@n1/"), 0, null));
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.tocsin.model.Tracking;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.responses.CommandResult;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings;
@@ -262,7 +263,7 @@ class AffectedTeamsTest extends SchedulesFixture {
                 new Contact("eve/call", Duration.ZERO),
                 new Contact("eve/sms", Duration.ofMinutes(2)),
                 new Contact("eve/push", Duration.ofMinutes(3)));
-        OnCallSettings people = new OnCallSettings(Map.of(), Map.of("eve", ways), Map.of());
+        OnCallSettings people = OnCallFixtures.onCallSettings(Map.of(), Map.of("eve", ways), Map.of());
         fixture.configure(new Recipients(Set.of("net", "eve/call", "eve/sms", "eve/push"), people, List.of()), 0);
         switchFails();
         ack(1, "switch", "net", null, null);
@@ -350,8 +351,9 @@ class AffectedTeamsTest extends SchedulesFixture {
         List<Contact> ways =
                 List.of(Contact.parse("call after 5m every 10m", "way").to("eve/call"));
         QuietHours quiet = new QuietHours(LocalTime.MIDNIGHT, LocalTime.of(2, 0), ZoneOffset.UTC);
-        PersonSettings eve = new PersonSettings(null, ways, quiet, ZoneOffset.UTC, Set.of());
-        OnCallSettings people = new OnCallSettings(Map.of(), Map.of("eve", ways), Map.of(), Map.of("eve", eve));
+        PersonSettings eve = OnCallFixtures.personSettings(null, ways, quiet, ZoneOffset.UTC, Set.of());
+        OnCallSettings people =
+                OnCallFixtures.onCallSettings(Map.of(), Map.of("eve", ways), Map.of(), Map.of("eve", eve));
         fixture.configure(new Recipients(Set.of("eve/call"), people, List.of()), 0);
     }
 

@@ -13,6 +13,7 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.model.Silence;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.responses.CommandResult;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.MaintenanceSettings;
@@ -406,11 +407,11 @@ class AlertGroupsTest extends SharedRulesFixture {
     /** The receiver {@code log} belongs to a person too, and no one is on call in {@code slack}, which is a rota here. */
     @Test
     void maintenanceEndsWithOneMessageToThePersonOnCall() {
-        OnCallSettings.Layer notYet = new OnCallSettings.Layer(
+        OnCallSettings.Layer notYet = OnCallFixtures.layer(
                 List.of("ann"), LocalDateTime.parse("2027-01-01T00:00"), Duration.ofDays(7), true, List.of());
         Recipients recipients = new Recipients(
                 Set.of("log"),
-                new OnCallSettings(
+                OnCallFixtures.onCallSettings(
                         Map.of(),
                         Map.of("ann", List.of(new OnCallSettings.Contact("log", Duration.ZERO))),
                         Map.of("slack", new OnCallSettings.Rota("slack", ZoneOffset.UTC, List.of(notYet)))),

@@ -11,6 +11,7 @@ import io.tocsin.model.Takeover;
 import io.tocsin.model.WayKind;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.notify.NotificationText;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings;
@@ -62,15 +63,16 @@ class BothRoutesTest extends SchedulesFixture {
                     person,
                     Stream.of(methods).map(text -> contact(person, text)).toList());
             contacts.get(person).forEach(one -> receivers.add(one.receiver()));
-            people.put(person, new PersonSettings(null, contacts.get(person), quiet, ZoneOffset.UTC, Set.of()));
+            people.put(
+                    person, OnCallFixtures.personSettings(null, contacts.get(person), quiet, ZoneOffset.UTC, Set.of()));
         }
         OnCallSettings.Layer layer =
-                new OnCallSettings.Layer(List.of("ann"), time(0), Duration.ofDays(7), false, List.of());
+                OnCallFixtures.layer(List.of("ann"), time(0), Duration.ofDays(7), false, List.of());
         Map<String, OnCallSettings.Rota> rotas =
                 Map.of("duty", new OnCallSettings.Rota("duty", ZoneOffset.UTC, List.of(layer)));
         Takeover cover = new Takeover("t", "duty", "bob", instant(bobFrom), instant(2 * NEVER), "bob", instant(0));
-        Recipients recipients =
-                new Recipients(receivers, new OnCallSettings(Map.of(), contacts, rotas, people), List.of(cover));
+        Recipients recipients = new Recipients(
+                receivers, OnCallFixtures.onCallSettings(Map.of(), contacts, rotas, people), List.of(cover));
         fixture.configure(recipients, 0);
         DeliveryTraits ntfy = new DeliveryTraits(ChangeFilter.PUSH, true, true);
         DeliveryTraits pushover = new DeliveryTraits(ChangeFilter.ALARMS, true, true);

@@ -8,6 +8,7 @@ import io.tocsin.model.Metric;
 import io.tocsin.model.Notification;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.plan.RemovedReceiver;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.Recipients;
@@ -55,7 +56,7 @@ class ChangedReceiversTest extends SharedRulesFixture {
 
     /** {@code chat} and {@code pager} are routed like {@code slack} and {@code pagerduty}; phones are Ann's. */
     private void reload(double second, Map<String, RemovedReceiver> removed, String... receivers) {
-        OnCallSettings names = new OnCallSettings(
+        OnCallSettings names = OnCallFixtures.onCallSettings(
                 Map.of("chat", "slack", "pager", "pagerduty"),
                 Map.of("ann", List.of(new Contact("phone", Duration.ZERO), new Contact("new-phone", Duration.ZERO))),
                 Map.of());

@@ -18,7 +18,7 @@ import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.responses.CommandResult;
 import io.tocsin.notify.NotificationText;
-import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.SilenceIndex;
@@ -63,7 +63,7 @@ class EpisodesTest extends SchedulesFixture {
 
     private void startWithAnn(String table, Contact contact) {
         start(table, "db-chat");
-        var people = new OnCallSettings(Map.of(), Map.of("ann", List.of(contact)), Map.of());
+        var people = OnCallFixtures.onCallSettings(Map.of(), Map.of("ann", List.of(contact)), Map.of());
         fixture.configure(new Recipients(Set.of("log", "slack", "db-chat", "ann-phone"), people, List.of()), 0);
     }
 
@@ -328,7 +328,7 @@ class EpisodesTest extends SchedulesFixture {
     void alertsThatFlapInTurnRemindAPersonOnceInAnInterval() {
         startWithAnn(
                 "labels,receivers,escalate\nteam=db,ann,never\n",
-                new Contact("ann-phone", Duration.ZERO, Duration.ofMinutes(10)));
+                new Contact("ann-phone", Duration.ZERO, Duration.ofMinutes(10), null));
         for (int minute = 0; minute < 66; minute++) {
             for (int i = 0; i < 5; i++) {
                 put(minute + i * 0.2, "app" + i, "loose", "db", CRITICAL);

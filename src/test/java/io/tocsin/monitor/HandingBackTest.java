@@ -9,6 +9,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.responses.CommandResult;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.Recipients;
@@ -140,7 +141,7 @@ class HandingBackTest extends SchedulesFixture {
         fixture.configure(
                 new Recipients(
                         Set.of("log", "db", "ann-phone", "bob-mail", "bob-phone"),
-                        new OnCallSettings(Map.of(), people, Map.of()),
+                        OnCallFixtures.onCallSettings(Map.of(), people, Map.of()),
                         List.of()),
                 at(2));
         put(2, "switch", "sw1", "none", CRITICAL);

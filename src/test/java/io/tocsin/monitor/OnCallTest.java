@@ -10,7 +10,7 @@ import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.Transition;
-import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
@@ -26,10 +26,10 @@ import org.junit.jupiter.api.Test;
 
 /** The shipped rules escalate to {@code oncall} and {@code manager}; here these are rotas. */
 class OnCallTest extends SharedRulesFixture {
-    private static final Layer MIDNIGHT_TO_MIDNIGHT = new Layer(
+    private static final Layer MIDNIGHT_TO_MIDNIGHT = OnCallFixtures.layer(
             List.of("ann", "bob"), LocalDateTime.parse("2026-01-01T00:00"), Duration.ofDays(1), true, List.of());
-    private static final Layer NOT_YET =
-            new Layer(List.of("eve"), LocalDateTime.parse("2027-01-01T00:00"), Duration.ofDays(1), true, List.of());
+    private static final Layer NOT_YET = OnCallFixtures.layer(
+            List.of("eve"), LocalDateTime.parse("2027-01-01T00:00"), Duration.ofDays(1), true, List.of());
 
     @Override
     public RuleSet rules() throws Exception {
@@ -43,7 +43,7 @@ class OnCallTest extends SharedRulesFixture {
     private static Recipients onCall(Layer oncall, Layer manager, Takeover... takeovers) {
         return new Recipients(
                 Set.of("log", "ann-phone", "ann-mail", "bob-phone", "eve"),
-                new OnCallSettings(
+                OnCallFixtures.onCallSettings(
                         Map.of(),
                         Map.of(
                                 "ann",

@@ -4,7 +4,7 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCall;
-import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
@@ -47,12 +47,12 @@ abstract class RotaFixture extends SchedulesFixture {
             contacts.put(name, contacts(name));
             contacts(name).forEach(one -> receivers.add(one.receiver()));
             Set<WayKind> ways = Set.of(WayKind.SMS, WayKind.CALL);
-            people.put(name, new PersonSettings(NUMBER, contacts(name), null, ZoneOffset.UTC, ways));
+            people.put(name, OnCallFixtures.personSettings(NUMBER, contacts(name), null, ZoneOffset.UTC, ways));
         }
         LocalDateTime first = LocalDateTime.ofInstant(MonitorFixture.START, ZoneOffset.UTC);
-        Layer layer = new Layer(rota, first, Duration.ofHours(1), false, List.of());
+        Layer layer = OnCallFixtures.layer(rota, first, Duration.ofHours(1), false, List.of());
         Map<String, Rota> rotas = Map.of("oncall", new Rota("oncall", ZoneOffset.UTC, List.of(layer)));
-        onCall = new OnCall(receivers, new OnCallSettings(Map.of(), contacts, rotas, people));
+        onCall = new OnCall(receivers, OnCallFixtures.onCallSettings(Map.of(), contacts, rotas, people));
         start(table);
         fixture.configure(onCall.get(), 0);
     }

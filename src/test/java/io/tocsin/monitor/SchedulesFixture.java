@@ -7,6 +7,7 @@ import io.tocsin.model.Metric;
 import io.tocsin.model.NotificationState;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.responses.CommandResult;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.Recipients;
@@ -28,7 +29,7 @@ abstract class SchedulesFixture extends SharedRulesFixture {
     static final double WARNING = 1;
     static final double CRITICAL = 2;
 
-    static final OnCallSettings PEOPLE = new OnCallSettings(
+    static final OnCallSettings PEOPLE = OnCallFixtures.onCallSettings(
             Map.of(),
             Map.of(
                     "ann", List.of(new Contact("ann-phone", Duration.ZERO)),

@@ -8,7 +8,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.responses.CommandResult;
-import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.PersonSettings.QuietHours;
@@ -281,13 +281,15 @@ class SharedCausesTest extends SchedulesFixture {
         Map<String, List<Contact>> people = new HashMap<>(PEOPLE.people());
         people.put("eve", List.of(new Contact("eve-phone", Duration.ZERO)));
         QuietHours night = new QuietHours(LocalTime.of(22, 0), LocalTime.of(2, 0), ZoneOffset.UTC);
-        PersonSettings eve = new PersonSettings(null, people.get("eve"), night, ZoneOffset.UTC, Set.of());
+        PersonSettings eve = OnCallFixtures.personSettings(null, people.get("eve"), night, ZoneOffset.UTC, Set.of());
         Set<String> receivers =
                 Set.of("log", "slack", "oncall", "manager", "shop", "db", "ann-phone", "bob-phone", "eve-phone");
         fixture.restart(at(2), with(TABLE + "team=mail,,eve,never\n"));
         fixture.configure(
                 new Recipients(
-                        receivers, new OnCallSettings(Map.of(), people, Map.of(), Map.of("eve", eve)), List.of()),
+                        receivers,
+                        OnCallFixtures.onCallSettings(Map.of(), people, Map.of(), Map.of("eve", eve)),
+                        List.of()),
                 120);
         put(2, "server", "mail-1", "mail", WARNING);
         bothAcknowledge(3);

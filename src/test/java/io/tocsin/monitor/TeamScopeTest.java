@@ -13,6 +13,7 @@ import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.responses.CommandResult;
 import io.tocsin.oncall.Absence;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.AccountScope;
@@ -142,7 +143,8 @@ class TeamScopeTest extends SchedulesFixture {
 
     @Test
     void nameThatFitsTwoPeopleIsNeitherOfThem() {
-        OnCallSettings twins = new OnCallSettings(Map.of(), Map.of("bob", List.of(), "Bob", List.of()), Map.of());
+        OnCallSettings twins =
+                OnCallFixtures.onCallSettings(Map.of(), Map.of("bob", List.of(), "Bob", List.of()), Map.of());
         Recipients recipients = new Recipients(Set.of(), twins, List.of());
         assertThat(Stream.of("bob@laptop", "bob", "Bob").map(recipients::personMeant))
                 .containsExactly("bob@laptop", "bob", "Bob");

@@ -10,7 +10,7 @@ import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.WayKind;
 import io.tocsin.monitor.port.Command;
-import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
@@ -65,23 +65,27 @@ class WaysTest extends SharedRulesFixture {
         Set<String> receivers = new HashSet<>();
         contacts.keySet()
                 .forEach(name -> Stream.of(WayKind.values()).forEach(way -> receivers.add(way.receiver(name))));
-        PersonSettings person = new PersonSettings(null, contacts.get("ann"), quiet, ZoneOffset.UTC, Set.of());
+        PersonSettings person =
+                OnCallFixtures.personSettings(null, contacts.get("ann"), quiet, ZoneOffset.UTC, Set.of());
         return new Recipients(
-                receivers, new OnCallSettings(Map.of(), contacts, Map.of(), Map.of("ann", person)), List.of());
+                receivers,
+                OnCallFixtures.onCallSettings(Map.of(), contacts, Map.of(), Map.of("ann", person)),
+                List.of());
     }
 
     /** The rules' name "ann" is a rota here: eve has it for the first 1,000 seconds, bob afterwards. */
     private static Recipients rota(String eve, String bob) {
         Map<String, List<Contact>> contacts = Map.of("eve", ways("eve", eve), "bob", ways("bob", bob));
-        Layer layer =
-                new Layer(List.of("bob"), LocalDateTime.parse("2025-01-01T09:00"), Duration.ofDays(7), true, List.of());
+        Layer layer = OnCallFixtures.layer(
+                List.of("bob"), LocalDateTime.parse("2025-01-01T09:00"), Duration.ofDays(7), true, List.of());
         Instant start = MonitorFixture.START;
         return new Recipients(
                 contacts.values().stream()
                         .flatMap(List::stream)
                         .map(Contact::receiver)
                         .collect(Collectors.toSet()),
-                new OnCallSettings(Map.of(), contacts, Map.of("ann", new Rota("ann", ZoneOffset.UTC, List.of(layer)))),
+                OnCallFixtures.onCallSettings(
+                        Map.of(), contacts, Map.of("ann", new Rota("ann", ZoneOffset.UTC, List.of(layer)))),
                 List.of(new Takeover("t", "ann", "eve", start, MonitorFixture.at(1000), "eve", start)));
     }
 

@@ -16,6 +16,7 @@ import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.plan.RemovedReceiver;
 import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.OnCall;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.Recipients;
@@ -198,7 +199,8 @@ final class ProductSettings {
                     .forEach(receiver -> WayKind.of(receiver).ifPresent(ways::add));
             entries.put(
                     person,
-                    new PersonSettings(ways.isEmpty() ? null : NUMBER, people.get(person), quiet, zone(person), ways));
+                    OnCallFixtures.personSettings(
+                            ways.isEmpty() ? null : NUMBER, people.get(person), quiet, zone(person), ways));
             if (ways.contains(WayKind.PUSH)) {
                 stored.put(person, StoredWays.NONE.with(WayKind.PUSH, new StoredWays.Report(null, null)));
             }
@@ -210,10 +212,10 @@ final class ProductSettings {
         Map<String, OnCallSettings.Rota> rotas = new HashMap<>();
         LocalDateTime first = FIRST_SHIFT.atTime(Span.clock(installation.handover()));
         installation.rotas().forEach((name, members) -> {
-            OnCallSettings.Layer layer = new OnCallSettings.Layer(members, first, Duration.ofDays(1), true, List.of());
+            OnCallSettings.Layer layer = OnCallFixtures.layer(members, first, Duration.ofDays(1), true, List.of());
             List<OnCallSettings.Layer> layers = new ArrayList<>(List.of(layer));
             secondLayer(name)
-                    .forEach(days -> layers.add(new OnCallSettings.Layer(
+                    .forEach(days -> layers.add(OnCallFixtures.layer(
                             List.of(members.get(1), members.get(0)),
                             first,
                             Duration.ofDays(1),
@@ -222,7 +224,8 @@ final class ProductSettings {
             rotas.put(name, new OnCallSettings.Rota(name, ZoneOffset.UTC, layers));
         });
         OnCall onCall = new OnCall(
-                Set.copyOf(receivers), new OnCallSettings(Map.of(), people, rotas, entries).withHolidays(holidays()));
+                Set.copyOf(receivers),
+                OnCallFixtures.onCallSettings(Map.of(), people, rotas, entries).withHolidays(holidays()));
         onCall.replaceAbsences(absences);
         onCall.replace(takeovers, Span.BEGIN);
         onCall.replaceWays(stored);

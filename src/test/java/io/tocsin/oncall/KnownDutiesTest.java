@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.model.Takeover;
 import io.tocsin.oncall.KnownDuties.News;
 import io.tocsin.oncall.KnownDuties.Plan;
-import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import java.time.Duration;
@@ -33,7 +32,9 @@ class KnownDutiesTest {
     private static Rota rota(String handover, String... people) {
         LocalDateTime first = LocalDateTime.parse("2026-03-02T" + handover);
         return new Rota(
-                "oncall", ZONE, List.of(new Layer(List.of(people), first, Duration.ofDays(7), true, List.of())));
+                "oncall",
+                ZONE,
+                List.of(OnCallFixtures.layer(List.of(people), first, Duration.ofDays(7), true, List.of())));
     }
 
     private static Instant at(String time) {

@@ -19,7 +19,9 @@ class RecipientsTest {
 
     private static Recipients alike(Map<String, String> routedLike) {
         return new Recipients(
-                Set.of("log", "mail", "ntfy", "slack"), new OnCallSettings(routedLike, Map.of(), Map.of()), List.of());
+                Set.of("log", "mail", "ntfy", "slack"),
+                OnCallFixtures.onCallSettings(routedLike, Map.of(), Map.of()),
+                List.of());
     }
 
     private static Set<String> receivers(Recipients recipients, String... names) {
@@ -51,7 +53,7 @@ class RecipientsTest {
     @Test
     void receiverThatPeopleShareNamesNoPerson() {
         OnCallSettings.Contact shared = new OnCallSettings.Contact("slack", Duration.ZERO);
-        OnCallSettings people = new OnCallSettings(
+        OnCallSettings people = OnCallFixtures.onCallSettings(
                 Map.of(),
                 Map.of(
                         "ann", List.of(new OnCallSettings.Contact("ntfy", Duration.ZERO), shared),
@@ -64,12 +66,12 @@ class RecipientsTest {
     }
 
     private static Recipients rota(Set<String> receivers, String... people) {
-        OnCallSettings.Layer layer = new OnCallSettings.Layer(
+        OnCallSettings.Layer layer = OnCallFixtures.layer(
                 List.of(people), LocalDateTime.parse("2026-03-02T09:00"), Duration.ofDays(7), true, List.of());
         OnCallSettings.Rota rota = new OnCallSettings.Rota("oncall", ZoneOffset.UTC, List.of(layer));
         return new Recipients(
                 receivers,
-                new OnCallSettings(
+                OnCallFixtures.onCallSettings(
                         Map.of(),
                         Map.of("ann", List.of(new OnCallSettings.Contact("ann-phone", Duration.ZERO))),
                         Map.of("oncall", rota)),
@@ -88,7 +90,7 @@ class RecipientsTest {
 
     @Test
     void groupsOfAPersonAreThoseOfTheirReceivers() {
-        OnCallSettings people = new OnCallSettings(
+        OnCallSettings people = OnCallFixtures.onCallSettings(
                 Map.of(), Map.of("ann", List.of(new OnCallSettings.Contact("mail", Duration.ZERO))), Map.of());
         assertThat(new Recipients(Set.of("mail"), people, List.of())
                         .grouped(null, Set.of(new Route("1", "ann").grouped("30s")), NOW))
@@ -107,10 +109,10 @@ class RecipientsTest {
         // as the configuration reads "receivers: [mail after 5m]": with the default ways
         List<Contact> contacts =
                 List.of(new Contact("ann/push", Duration.ZERO), new Contact("mail", Duration.ofMinutes(5)));
-        PersonSettings ann = new PersonSettings(null, contacts, null, ZoneOffset.UTC, Set.of(WayKind.PUSH));
+        PersonSettings ann = OnCallFixtures.personSettings(null, contacts, null, ZoneOffset.UTC, Set.of(WayKind.PUSH));
         OnCall onCall = new OnCall(
                 Set.of("ann/push", "mail"),
-                new OnCallSettings(Map.of(), Map.of("ann", contacts), Map.of(), Map.of("ann", ann)));
+                OnCallFixtures.onCallSettings(Map.of(), Map.of("ann", contacts), Map.of(), Map.of("ann", ann)));
         assertThat(onCall.get().of(null, Set.of("ann"), NOW)).isEqualTo(Map.of("mail", Duration.ofMinutes(5)));
 
         onCall.put("ann", StoredWays.NONE.with(WayKind.PUSH, new StoredWays.Report("has expired", null)));
@@ -121,7 +123,8 @@ class RecipientsTest {
     void receiverOfAPersonIsPersonalWithEachValueOfItsLabel() {
         Recipients recipients = new Recipients(
                 Set.of("mail", "mail:team=db"),
-                new OnCallSettings(Map.of(), Map.of("ann", List.of(new Contact("mail", Duration.ZERO))), Map.of()),
+                OnCallFixtures.onCallSettings(
+                        Map.of(), Map.of("ann", List.of(new Contact("mail", Duration.ZERO))), Map.of()),
                 List.of());
         assertThat(recipients.isPersonal("mail:team=db")).isTrue();
         assertThat(recipients.personOf("mail:team=db")).contains("ann");

@@ -32,11 +32,11 @@ class ScheduleTest {
 
     private static Layer layer(String first, String length, List<Hours> hours, String... people) {
         Duration shift = Text.duration(length);
-        return new Layer(List.of(people), LocalDateTime.parse(first), shift, true, hours);
+        return OnCallFixtures.layer(List.of(people), LocalDateTime.parse(first), shift, true, hours);
     }
 
     private static Hours hours(Set<DayOfWeek> days, String from, String to) {
-        return new Hours(days, LocalTime.parse(from), LocalTime.parse(to));
+        return new Hours(days, LocalTime.parse(from), LocalTime.parse(to), false);
     }
 
     private static Schedule schedule(Layer... layers) {
@@ -158,11 +158,12 @@ class ScheduleTest {
         List<Hours> hours = new ArrayList<>();
         for (int i = random.nextInt(3); i > 0; i--) {
             Set<DayOfWeek> days = EnumSet.of(DayOfWeek.of(1 + random.nextInt(7)), DayOfWeek.of(1 + random.nextInt(7)));
-            hours.add(
-                    new Hours(days, LocalTime.of(4 + random.nextInt(20), 0), LocalTime.of(4 + random.nextInt(20), 30)));
+            hours.add(new Hours(
+                    days, LocalTime.of(4 + random.nextInt(20), 0), LocalTime.of(4 + random.nextInt(20), 30), false));
         }
         LocalDateTime first = LocalDateTime.of(2026, 1, 1 + random.nextInt(28), random.nextInt(24), random.nextInt(60));
-        return new Layer(people, first, Duration.ofHours(1 + random.nextInt(400)), random.nextBoolean(), hours);
+        return OnCallFixtures.layer(
+                people, first, Duration.ofHours(1 + random.nextInt(400)), random.nextBoolean(), hours);
     }
 
     private static String slow(List<Layer> layers, Map<Layer, TreeMap<Instant, Integer>> turns, Instant at) {

@@ -29,7 +29,7 @@ class TestPageTimesTest {
     }
 
     private static TestPageTimes times(String handover, int days, Takeover... overrides) {
-        Layer layer = new Layer(
+        Layer layer = OnCallFixtures.layer(
                 List.of("ann", "bob"),
                 LocalDateTime.parse("2026-03-02T" + handover),
                 Duration.ofDays(days),

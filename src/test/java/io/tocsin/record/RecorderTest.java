@@ -33,8 +33,8 @@ import io.tocsin.model.Telemetry;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Timing;
 import io.tocsin.model.Topology;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
-import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.store.ClusterSnapshot;
 import io.vertx.core.json.JsonObject;
@@ -74,7 +74,7 @@ class RecorderTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
     private static RecordingHeader header() {
-        return new RecordingHeader(
+        return RecordFixtures.recordingHeader(
                 T0,
                 1,
                 "abc",
@@ -198,7 +198,7 @@ class RecorderTest {
                 .withReadings(List.of(new Metric(Head.of("east", "n1", T0, Duration.ofHours(2)), "deploying", 1)));
         RecordingEntry[] entries = {
             new RecordingEntry.Opened(
-                    0, T0, "east", "abc", stored, false, Map.of("abc rule", "rule \"x\" when then end")),
+                    0, T0, "east", "abc", stored, false, Map.of("abc rule", "rule \"x\" when then end"), null),
             new RecordingEntry.Put(0, T0.plusMillis(5), "east", everyType()),
             new RecordingEntry.Tick(0, T0.plusMillis(100)),
             new RecordingEntry.Put(0, T0.plusNanos(100_000_001), "east", everyType()),
@@ -271,21 +271,21 @@ class RecorderTest {
     }
 
     private static OnCallSettings onCall() {
-        OnCallSettings.Layer layer = new OnCallSettings.Layer(
+        OnCallSettings.Layer layer = OnCallFixtures.layer(
                 List.of("ann", "bob"),
                 LocalDateTime.parse("2026-12-21T09:00"),
                 Duration.ofDays(7),
                 true,
-                List.of(new OnCallSettings.Hours(Set.of(DayOfWeek.MONDAY), LocalTime.NOON, LocalTime.MIDNIGHT)));
+                List.of(new OnCallSettings.Hours(Set.of(DayOfWeek.MONDAY), LocalTime.NOON, LocalTime.MIDNIGHT, false)));
         List<OnCallSettings.Contact> ann = List.of(new OnCallSettings.Contact(
                 "ann-mail", Duration.ofMinutes(5), Duration.ofMinutes(10), Severity.WARNING));
         ZoneId tokyo = ZoneId.of("Asia/Tokyo");
         QuietHours quiet = new QuietHours(LocalTime.of(22, 0), LocalTime.of(7, 0), tokyo, true);
-        return new OnCallSettings(
+        return OnCallFixtures.onCallSettings(
                 Map.of("mail", "slack"),
                 Map.of("ann", ann),
                 Map.of("oncall", new OnCallSettings.Rota("oncall", tokyo, List.of(layer))),
-                Map.of("ann", new PersonSettings(null, ann, quiet, tokyo, Set.of())));
+                Map.of("ann", OnCallFixtures.personSettings(null, ann, quiet, tokyo, Set.of())));
     }
 
     @Test

@@ -149,7 +149,14 @@ class StoredProbeHistoryTest {
     private ProbeHistory member() {
         ProbeHistory history = new ProbeHistory(store.probes(), clock);
         history.configure(List.of(new ProbeSettings(
-                "page", "default", "shop", "site", new ProbeSettings.Tcp("shop", 80), EVERY, EVERY, Map.of())));
+                "page",
+                "default",
+                "shop",
+                "site",
+                new ProbeSettings.Tcp("shop", 80, null, null),
+                EVERY,
+                EVERY,
+                Map.of())));
         return history;
     }
 

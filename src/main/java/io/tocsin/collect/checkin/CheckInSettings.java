@@ -43,7 +43,7 @@ public record CheckInSettings(
     public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,63}");
 
     /** Nothing was said. */
-    public static final CheckInSettings NONE = new CheckInSettings(null, null, null, null, null, null, null);
+    public static final CheckInSettings NONE = new CheckInSettings(null, null, null, null, null, null, null, Map.of());
 
     private static final Duration LONGEST_GRACE = Duration.ofHours(1);
     private static final Duration SHORTEST = Duration.ofSeconds(10);
@@ -58,12 +58,6 @@ public record CheckInSettings(
 
     public CheckInSettings {
         labels = Map.copyOf(labels);
-    }
-
-    /** Without labels. */
-    public CheckInSettings(
-            Duration every, String cron, String zone, Duration grace, String node, String cluster, Severity severity) {
-        this(every, cron, zone, grace, node, cluster, severity, Map.of());
     }
 
     /** Its labels, with the name of its cluster under {@code cluster}, and that of its node, or an empty one, under {@code node}. */

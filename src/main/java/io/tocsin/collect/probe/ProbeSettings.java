@@ -82,32 +82,6 @@ public record ProbeSettings(
             followRedirects = followRedirects && status / 100 != 3;
         }
 
-        /** A GET that checks no more than the status and {@code body}. */
-        public Http(
-                URI url,
-                int status,
-                String body,
-                Map<String, Secret> headers,
-                ClientTlsSettings tls,
-                boolean followRedirects) {
-            this(url, status, body, headers, tls, followRedirects, ProbeRequest.GET, PageChecks.NONE);
-        }
-
-        /** A probe that follows no redirect. */
-        public Http(URI url, int status, String body, Map<String, Secret> headers, ClientTlsSettings tls) {
-            this(url, status, body, headers, tls, false);
-        }
-
-        /** With the authorities that Java trusts. */
-        public Http(URI url, int status, String body, Map<String, Secret> headers) {
-            this(url, status, body, headers, null);
-        }
-
-        /** Without headers. */
-        public Http(URI url, int status, String body) {
-            this(url, status, body, Map.of());
-        }
-
         /**
          * Parses an {@code http} or {@code https} URL; empty for anything else. The host may have an underscore, as the names of
          * containers often do.
@@ -175,12 +149,7 @@ public record ProbeSettings(
      * @param tls how the server is verified in a TLS handshake; null for no handshake
      * @param starttls what is spoken before the handshake; null for nothing
      */
-    public record Tcp(String host, int port, ClientTlsSettings tls, StartTls starttls) implements Target {
-        /** Without TLS. */
-        public Tcp(String host, int port) {
-            this(host, port, null, null);
-        }
-    }
+    public record Tcp(String host, int port, ClientTlsSettings tls, StartTls starttls) implements Target {}
 
     /** A DNS lookup; {@code expect} is an address that must be among the results, null for any. */
     public record Dns(String name, String expect) implements Target {}

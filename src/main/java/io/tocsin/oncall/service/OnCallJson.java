@@ -92,12 +92,19 @@ public record OnCallJson(
     private OnCallSettings settings() {
         Map<String, PersonSettings> persons = new HashMap<>();
         quietHours.forEach((name, quiet) -> persons.put(
-                name, new PersonSettings(null, people.get(name), quiet.quietHours(), quiet.zone(), Set.of())));
+                name,
+                new PersonSettings(
+                        null,
+                        people.get(name),
+                        quiet.quietHours(),
+                        quiet.zone(),
+                        Set.of(),
+                        PersonSettings.Defaults.NONE)));
         Map<String, Rota> byName = new LinkedHashMap<>();
         rotas.forEach(rota -> byName.put(rota.name(), rota.rota()));
         Map<String, DefaultRoute> routes = new HashMap<>();
         defaultRoutes.forEach((name, route) -> routes.put(name, route.route()));
-        return new OnCallSettings(routedLike, people, byName, persons)
+        return new OnCallSettings(routedLike, people, byName, persons, null, false, Map.of(), null, null, Set.of())
                 .withHolidays(holidays)
                 .withAckFor(ackFor)
                 .withRouting(

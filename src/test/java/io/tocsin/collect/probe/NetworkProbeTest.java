@@ -135,9 +135,8 @@ class NetworkProbeTest {
     @Test
     void everyRequestNamesItsClientAlsoOnAnotherServer() throws Exception {
         URI elsewhere = URI.create("http://127.0.0.1:" + port + "/to?http://localhost:" + port + "/agent");
-        var usual = new ProbeSettings.Http(elsewhere, 0, "^agent tocsin/.", Map.of(), null, true);
-        var own = new ProbeSettings.Http(
-                elsewhere, 0, "^agent shop$", Map.of("user-agent", Secret.of("shop")), null, true);
+        var usual = ProbeFixtures.http(elsewhere, 0, "^agent tocsin/.", Map.of(), null, true);
+        var own = ProbeFixtures.http(elsewhere, 0, "^agent shop$", Map.of("user-agent", Secret.of("shop")), null, true);
 
         assertThat(http("/agent", 0, "^agent tocsin/.", LONG_TIMEOUT).error()).isNull();
         assertThat(check(new HttpProbe(vertx, new Connector(vertx), usual, LONG_TIMEOUT))
@@ -194,7 +193,7 @@ class NetworkProbeTest {
 
     private ProbeResult following(String path, Duration timeout) throws Exception {
         URI url = URI.create("http://user:p%40ss@127.0.0.1:" + port + path);
-        var page = new ProbeSettings.Http(url, 0, null, Map.of(), null, true);
+        var page = ProbeFixtures.http(url, 0, null, Map.of(), null, true);
         return check(new HttpProbe(vertx, new Connector(vertx), page, timeout));
     }
 
@@ -204,7 +203,7 @@ class NetworkProbeTest {
             throw new UnknownHostException(name);
         });
 
-        assertThat(check(new TcpProbe(vertx, connector, new ProbeSettings.Tcp("db-1", 5432), LONG_TIMEOUT))
+        assertThat(check(new TcpProbe(vertx, connector, new ProbeSettings.Tcp("db-1", 5432, null, null), LONG_TIMEOUT))
                         .details())
                 .containsEntry("node_connection", "none")
                 .containsEntry("name_unresolved", true);
@@ -287,7 +286,7 @@ class NetworkProbeTest {
         ProbeResult refused = check(new HttpProbe(
                 vertx,
                 new Connector(vertx),
-                new ProbeSettings.Http(URI.create("http://u:p@127.0.0.1:" + FreePorts.free() + "/x?k=s"), 0, null),
+                ProbeFixtures.http(URI.create("http://u:p@127.0.0.1:" + FreePorts.free() + "/x?k=s"), 0, null),
                 LONG_TIMEOUT));
         assertThat(refused.result()).isEqualTo(CheckResult.FAIL);
         assertThat(refused.error()).contains("the connection was refused").doesNotContain("u:p", "k=s");
@@ -299,7 +298,15 @@ class NetworkProbeTest {
     @Test
     void userInTheAddressLogsInAndNoSecretIsShown() throws Exception {
         URI url = URI.create("http://user:p%40ss@127.0.0.1:" + port + "/login?key=SECRETMARK");
-        var settings = new ProbeSettings.Http(url, 0, "goodbye", Map.of("X-Tenant", Secret.of("SECRETTENANT")));
+        var settings = new ProbeSettings.Http(
+                url,
+                0,
+                "goodbye",
+                Map.of("X-Tenant", Secret.of("SECRETTENANT")),
+                null,
+                false,
+                ProbeRequest.GET,
+                PageChecks.NONE);
         ProbeResult answer = check(new HttpProbe(vertx, new Connector(vertx), settings, LONG_TIMEOUT));
 
         assertThat(answer.details()).containsEntry("status", 200);
@@ -311,10 +318,10 @@ class NetworkProbeTest {
     @Test
     void serviceIsFoundAtAnyAddressOfItsName() throws Exception {
         Connector connector = connector(ProxySettings.NONE, "127.0.0.2", "127.0.0.1");
-        var http = new ProbeSettings.Http(URI.create("http://shop.test:" + port + "/ok"), 0, null);
+        var http = ProbeFixtures.http(URI.create("http://shop.test:" + port + "/ok"), 0, null);
         assertThat(check(new HttpProbe(vertx, connector, http, LONG_TIMEOUT)).result())
                 .isEqualTo(CheckResult.PASS);
-        var tcp = new ProbeSettings.Tcp("shop.test", port);
+        var tcp = new ProbeSettings.Tcp("shop.test", port, null, null);
         assertThat(check(new TcpProbe(vertx, connector, tcp, LONG_TIMEOUT)).result())
                 .isEqualTo(CheckResult.PASS);
     }
@@ -324,12 +331,12 @@ class NetworkProbeTest {
         ForwardProxy server = ForwardProxy.start(vertx, null);
         ProxySettings proxies =
                 new ProxySettings(new ProxySettings.Proxy("127.0.0.1", server.port(), null), null, List.of());
-        var http = new ProbeSettings.Http(URI.create("http://shop.test:" + port + "/ok"), 0, null);
+        var http = ProbeFixtures.http(URI.create("http://shop.test:" + port + "/ok"), 0, null);
         // only the proxy knows the name
         ProbeResult answer = check(new HttpProbe(vertx, connector(proxies), http, LONG_TIMEOUT));
         assertThat(answer.result()).isEqualTo(CheckResult.PASS);
         assertThat(answer.details()).containsEntry("proxy", "127.0.0.1:" + server.port());
-        var broken = new ProbeSettings.Http(URI.create("http://shop.test:" + port + "/broken"), 0, null);
+        var broken = ProbeFixtures.http(URI.create("http://shop.test:" + port + "/broken"), 0, null);
         assertThat(check(new HttpProbe(vertx, connector(proxies), broken, LONG_TIMEOUT))
                         .error())
                 .endsWith("/broken returned status 500 through proxy 127.0.0.1:" + server.port()
@@ -355,11 +362,14 @@ class NetworkProbeTest {
 
     @Test
     void openPortPassesAndAClosedOneFails() throws Exception {
-        ProbeResult open = check(
-                new TcpProbe(vertx, new Connector(vertx), new ProbeSettings.Tcp("127.0.0.1", port), LONG_TIMEOUT));
+        ProbeResult open = check(new TcpProbe(
+                vertx, new Connector(vertx), new ProbeSettings.Tcp("127.0.0.1", port, null, null), LONG_TIMEOUT));
         assertThat(open.result()).isEqualTo(CheckResult.PASS);
         ProbeResult closed = check(new TcpProbe(
-                vertx, new Connector(vertx), new ProbeSettings.Tcp("127.0.0.1", FreePorts.free()), LONG_TIMEOUT));
+                vertx,
+                new Connector(vertx),
+                new ProbeSettings.Tcp("127.0.0.1", FreePorts.free(), null, null),
+                LONG_TIMEOUT));
         assertThat(closed.result()).isEqualTo(CheckResult.FAIL);
         assertThat(closed.error()).endsWith("the connection was refused, expected an open port");
     }
@@ -384,7 +394,7 @@ class NetworkProbeTest {
 
     private ProbeResult http(String path, int status, String body, Duration timeout) throws Exception {
         URI url = URI.create("http://127.0.0.1:" + port + path);
-        return check(new HttpProbe(vertx, new Connector(vertx), new ProbeSettings.Http(url, status, body), timeout));
+        return check(new HttpProbe(vertx, new Connector(vertx), ProbeFixtures.http(url, status, body), timeout));
     }
 
     private ProbeResult dns(String name, String expect) throws Exception {

@@ -61,9 +61,9 @@ class OrdinaryClientTest {
             })
     void responseThatCurlReadsIsRead(String response) throws Exception {
         URI url = serve(response);
-        assertThat(error(new ProbeSettings.Http(url, 200, "^ready$"))).isNull();
-        assertThat(error(new ProbeSettings.Http(url, 200, "^busy$"))).contains("begins \"ready\"");
-        assertThat(error(new ProbeSettings.Http(url, 204, null))).contains("returned status 200");
+        assertThat(error(ProbeFixtures.http(url, 200, "^ready$"))).isNull();
+        assertThat(error(ProbeFixtures.http(url, 200, "^busy$"))).contains("begins \"ready\"");
+        assertThat(error(ProbeFixtures.http(url, 204, null))).contains("returned status 200");
 
         var wanted = new ScrapeRequest.Wanted(Map.of(), Map.of(), PATIENT, 100, "", any -> true, "", Set.of(200));
         var scrape = new ScrapeRequest(wanted, new HttpTarget(new Connector(vertx), url, PATIENT), new AtomicLong());
@@ -73,15 +73,23 @@ class OrdinaryClientTest {
     @ParameterizedTest
     @ValueSource(strings = {"5\r\nready\r\n", "5\r\nready and\r\n0\r\n\r\n", "ready\r\n", "fffffffffffffffff\r\nready"})
     void chunksThatBreakOffOrAreMalformedFail(String chunks) throws Exception {
-        assertThat(error(new ProbeSettings.Http(serve(OK + CHUNKED + chunks), 0, "ready")))
+        assertThat(error(ProbeFixtures.http(serve(OK + CHUNKED + chunks), 0, "ready")))
                 .containsAnyOf("the connection was closed", "a chunk of the body is malformed");
     }
 
     @Test
     void requestLooksLikeThatOfCurlUnlessItsHeadersAreSet() throws Exception {
         URI url = serve(OK + READY).resolve("/büro");
-        assertThat(error(new ProbeSettings.Http(url, 0, null))).isNull();
-        assertThat(error(new ProbeSettings.Http(url, 0, null, Map.of("accept", Secret.of("text/html")))))
+        assertThat(error(ProbeFixtures.http(url, 0, null))).isNull();
+        assertThat(error(new ProbeSettings.Http(
+                        url,
+                        0,
+                        null,
+                        Map.of("accept", Secret.of("text/html")),
+                        null,
+                        false,
+                        ProbeRequest.GET,
+                        PageChecks.NONE)))
                 .isNull();
 
         assertThat(requests.get(0))
@@ -93,7 +101,7 @@ class OrdinaryClientTest {
     @Test
     void untidyRedirectToAnotherServerIsFollowed() throws Exception {
         URI url = serve("HTTP/1.1 302 Found\nSet-Cookie: a=\1\nLocation: " + serve(OK + READY) + "100%\n\n");
-        assertThat(error(new ProbeSettings.Http(url, 0, "ready", Map.of(), null, true)))
+        assertThat(error(ProbeFixtures.http(url, 0, "ready", Map.of(), null, true)))
                 .isNull();
         assertThat(requests.get(1)).startsWith("GET /100%25 ").contains("\r\nAccept: */*\r\n");
     }

@@ -240,7 +240,7 @@ class ProbeVerticleTest {
                 "main",
                 "n1",
                 component,
-                new ProbeSettings.Tcp("localhost", 1),
+                new ProbeSettings.Tcp("localhost", 1, null, null),
                 Duration.ofMillis(40),
                 Duration.ofSeconds(1),
                 Map.of());

@@ -351,8 +351,7 @@ class TlsProbeTest {
         URI url = URI.create("https://" + host + ":" + port + "/");
         return kind.equals("tcp")
                 ? new TcpProbe(vertx, connector, new ProbeSettings.Tcp(host, port, trust, null), PATIENT)
-                : new HttpProbe(
-                        vertx, connector, new ProbeSettings.Http(url, 0, null, Map.of(), trust, follows), PATIENT);
+                : new HttpProbe(vertx, connector, ProbeFixtures.http(url, 0, null, Map.of(), trust, follows), PATIENT);
     }
 
     private static ProbeResult check(Probe probe) throws Exception {

@@ -20,6 +20,7 @@ import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.PresentState;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.monitor.registry.Step;
+import io.tocsin.record.RecordFixtures;
 import io.tocsin.record.Recorder;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingFileReader;
@@ -209,7 +210,7 @@ class LaneRecorderTest {
     }
 
     private Recorder start(RuleSet rules, SimpleMeterRegistry registry) throws IOException {
-        RecordingHeader header = new RecordingHeader(
+        RecordingHeader header = RecordFixtures.recordingHeader(
                 BEGIN,
                 1,
                 rules.hash(),

@@ -15,6 +15,7 @@ import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.record.FinishedRecording;
+import io.tocsin.record.RecordFixtures;
 import io.tocsin.record.Recorder;
 import io.tocsin.record.RecordingHeader;
 import io.tocsin.record.RecordingSettings;
@@ -55,7 +56,7 @@ public final class RecordedCluster implements AutoCloseable {
     public void start(RuleSet rules, Instant now) {
         Duration ttl = Duration.ofSeconds(60);
         Duration staleAfter = Duration.ofHours(24);
-        RecordingHeader header = new RecordingHeader(
+        RecordingHeader header = RecordFixtures.recordingHeader(
                 now,
                 1,
                 rules.hash(),

@@ -31,7 +31,7 @@ import io.tocsin.monitor.responses.CommandResult;
 import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.monitor.simulate.Delivery;
 import io.tocsin.monitor.simulate.SimulatedOutbox;
-import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
@@ -123,11 +123,11 @@ final class Site implements AutoCloseable {
         Map.of("db", "ann", "web", "bob", "oncall", "cem").forEach((rota, person) -> {
             receivers.add(person + "-phone");
             people.put(person, List.of(new Contact(person + "-phone", Duration.ZERO)));
-            Layer always = new Layer(
+            Layer always = OnCallFixtures.layer(
                     List.of(person), LocalDateTime.of(2025, 1, 6, 9, 0), Duration.ofDays(7), false, List.of());
             rotas.put(rota, new Rota(rota, ZoneOffset.UTC, List.of(always)));
         });
-        return new Recipients(receivers, new OnCallSettings(Map.of(), people, rotas), List.of());
+        return new Recipients(receivers, OnCallFixtures.onCallSettings(Map.of(), people, rotas), List.of());
     }
 
     /** The names from {@code s001} on, both ends included. */

@@ -25,7 +25,7 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Transition;
-import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.outbox.ChangeFilter;
@@ -163,7 +163,9 @@ class NotificationPlannerTest {
     @Test
     void receiverRoutedLikeAnotherOneIsNotifiedInItsPlaceAndBesideIt() {
         Recipients mail = new Recipients(
-                Set.of("log", "mail"), new OnCallSettings(Map.of("mail", "slack"), Map.of(), Map.of()), List.of());
+                Set.of("log", "mail"),
+                OnCallFixtures.onCallSettings(Map.of("mail", "slack"), Map.of(), Map.of()),
+                List.of());
         Life life = heard(firing(), NONE, Set.of("slack"));
         List<Transition> fired =
                 List.of(new Transition(life.alert().id(), 1, FIRED, NOW, Cause.READING, "why", null, List.of()));
@@ -179,7 +181,7 @@ class NotificationPlannerTest {
     void neitherARiseNorFurtherConsequencesPostponeWhatWaits() {
         Recipients recipients = new Recipients(
                 Set.of("phone", "mail"),
-                new OnCallSettings(
+                OnCallFixtures.onCallSettings(
                         Map.of(),
                         Map.of("ann", List.of(new Contact("phone", Duration.ZERO), new Contact("mail", MINUTE))),
                         Map.of()),

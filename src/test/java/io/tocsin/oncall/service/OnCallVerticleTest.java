@@ -8,7 +8,7 @@ import io.tocsin.model.Takeover;
 import io.tocsin.monitor.lane.FixedOwnership;
 import io.tocsin.monitor.owner.MemoryDocuments;
 import io.tocsin.oncall.OnCall;
-import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.platform.call.TestPorts;
@@ -38,10 +38,10 @@ class OnCallVerticleTest {
     private final OnCallRequests requests = ports.onCall.caller();
 
     private static OnCall onCall() {
-        Layer layer = new Layer(
+        Layer layer = OnCallFixtures.layer(
                 List.of("ann", "bob"), LocalDateTime.parse("2026-03-02T09:00"), Duration.ofDays(7), true, List.of());
         Map<String, Rota> rotas = Map.of("oncall", new Rota("oncall", ZoneOffset.UTC, List.of(layer)));
-        return new OnCall(Set.of("ann", "bob"), new OnCallSettings(Map.of(), Map.of(), rotas));
+        return new OnCall(Set.of("ann", "bob"), OnCallFixtures.onCallSettings(Map.of(), Map.of(), rotas));
     }
 
     private JsonObject takeOver() {
@@ -151,8 +151,8 @@ class OnCallVerticleTest {
         StoredRotas.adopt(running, documents, NOW);
         vertx.deployVerticle(new OnCallVerticle(running, store, documents, views.get(0), () -> NOW, ports.all.onCall()))
                 .await();
-        Layer alone =
-                new Layer(List.of("ann"), LocalDateTime.parse("2026-03-02T09:00"), Duration.ofDays(7), true, List.of());
+        Layer alone = OnCallFixtures.layer(
+                List.of("ann"), LocalDateTime.parse("2026-03-02T09:00"), Duration.ofDays(7), true, List.of());
         Map<String, Rota> rotas = Map.of("oncall", new Rota("oncall", ZoneOffset.UTC, List.of(alone)));
         OnCall starting = new OnCall(Set.of("ann", "bob"), running.settings().withRotas(rotas));
 

@@ -7,6 +7,7 @@ import io.tocsin.model.Takeover;
 import io.tocsin.model.WayKind;
 import io.tocsin.monitor.owner.MemoryDocuments;
 import io.tocsin.oncall.OnCall;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Layer;
@@ -47,10 +48,10 @@ class ShiftNoticeVerticleTest {
         List<Contact> ways = Stream.of("ann/call", "pager", "ann/sms if critical", "mail")
                 .map(text -> Contact.parse(text, "way"))
                 .toList();
-        Layer layer =
-                new Layer(List.of("ann"), LocalDateTime.parse("2026-03-02T09:00"), Duration.ofDays(7), true, List.of());
-        PersonSettings ann =
-                new PersonSettings("+436601111111", ways, null, ZoneOffset.UTC, Set.of(WayKind.SMS, WayKind.CALL));
+        Layer layer = OnCallFixtures.layer(
+                List.of("ann"), LocalDateTime.parse("2026-03-02T09:00"), Duration.ofDays(7), true, List.of());
+        PersonSettings ann = OnCallFixtures.personSettings(
+                "+436601111111", ways, null, ZoneOffset.UTC, Set.of(WayKind.SMS, WayKind.CALL));
         return new OnCall(
                 Set.of("ann/sms", "ann/call", "pager", "mail", "bob"),
                 new OnCallSettings(
@@ -59,7 +60,11 @@ class ShiftNoticeVerticleTest {
                         Map.of("oncall", new Rota("oncall", ZoneOffset.UTC, List.of(layer))),
                         Map.of("ann", ann),
                         null,
-                        true));
+                        true,
+                        Map.of(),
+                        null,
+                        null,
+                        Set.of()));
     }
 
     @BeforeEach

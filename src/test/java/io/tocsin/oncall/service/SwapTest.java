@@ -7,7 +7,7 @@ import io.tocsin.model.Takeover;
 import io.tocsin.monitor.lane.FixedOwnership;
 import io.tocsin.monitor.owner.MemoryDocuments;
 import io.tocsin.oncall.OnCall;
-import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.platform.call.Refusals;
@@ -45,16 +45,17 @@ class SwapTest {
     private final OnCallRequests requests = ports.onCall.caller();
 
     private static OnCall onCall() {
-        Layer layer = new Layer(
+        Layer layer = OnCallFixtures.layer(
                 List.of("ann", "bob", "cem"),
                 LocalDateTime.parse("2026-03-16T09:00"),
                 Duration.ofDays(7),
                 true,
                 List.of());
-        Layer alone = new Layer(List.of("dora"), layer.first(), Duration.ofDays(7), true, List.of());
+        Layer alone = OnCallFixtures.layer(List.of("dora"), layer.first(), Duration.ofDays(7), true, List.of());
         Map<String, Rota> rotas = Map.of(
                 "db", new Rota("db", VIENNA, List.of(layer)), "manager", new Rota("manager", VIENNA, List.of(alone)));
-        return new OnCall(Set.of("ann", "bob", "cem", "dora"), new OnCallSettings(Map.of(), Map.of(), rotas));
+        return new OnCall(
+                Set.of("ann", "bob", "cem", "dora"), OnCallFixtures.onCallSettings(Map.of(), Map.of(), rotas));
     }
 
     @BeforeEach

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tocsin.model.Takeover;
 import io.tocsin.model.TimeParser;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
-import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.Recipients;
 import io.vertx.core.json.JsonObject;
@@ -26,13 +26,14 @@ class TakeoverRequestTest {
     private static final Rota ONCALL = new Rota(
             "oncall",
             ZoneId.of("Europe/Vienna"),
-            List.of(new Layer(
+            List.of(OnCallFixtures.layer(
                     List.of("ann", "bob"),
                     LocalDateTime.parse("2026-01-05T09:00"),
                     Duration.ofDays(7),
                     false,
                     List.of())));
-    private static final OnCallSettings SETTINGS = new OnCallSettings(Map.of(), Map.of(), Map.of("oncall", ONCALL));
+    private static final OnCallSettings SETTINGS =
+            OnCallFixtures.onCallSettings(Map.of(), Map.of(), Map.of("oncall", ONCALL));
     private static final Recipients RECIPIENTS = new Recipients(Set.of("ann", "bob"), SETTINGS, List.of());
 
     /** The server's zone is not that of the rota. */

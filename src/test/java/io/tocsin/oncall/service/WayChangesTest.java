@@ -11,11 +11,10 @@ import io.tocsin.model.WayKind;
 import io.tocsin.monitor.lane.FixedOwnership;
 import io.tocsin.monitor.owner.MemoryDocuments;
 import io.tocsin.oncall.OnCall;
-import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
-import io.tocsin.oncall.PersonSettings;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.store.MemoryRecords;
 import io.vertx.core.Future;
@@ -68,17 +67,17 @@ class WayChangesTest {
                 new Contact("ann/push", Duration.ZERO),
                 new Contact("ann/sms", Duration.ofMinutes(2)),
                 new Contact("ann/call", Duration.ofMinutes(5)));
-        Layer layer = new Layer(
+        Layer layer = OnCallFixtures.layer(
                 List.of("ann", "bob"), LocalDateTime.parse("2026-03-02T09:00"), Duration.ofDays(7), true, List.of());
         return new OnCall(
                 Set.of("ann/push", "ann/sms", "ann/call", "bob"),
-                new OnCallSettings(
+                OnCallFixtures.onCallSettings(
                         Map.of(),
                         Map.of("ann", chain),
                         Map.of("oncall", new Rota("oncall", ZoneOffset.UTC, List.of(layer))),
                         Map.of(
                                 "ann",
-                                new PersonSettings(
+                                OnCallFixtures.personSettings(
                                         CONFIGURED, chain, null, ZoneOffset.UTC, Set.of(WayKind.values())))));
     }
 

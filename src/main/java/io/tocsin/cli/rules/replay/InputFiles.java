@@ -5,6 +5,7 @@ import io.tocsin.model.Limit;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.TelemetrySettings;
+import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingException;
 import io.tocsin.record.RecordingFileReader;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -187,10 +189,21 @@ final class InputFiles {
             if (now == null) {
                 now = messages.get(0).timestamp();
                 header = new RecordingHeader(
-                        now, 1, "", TTL, STALE_AFTER, MAX_SERIES, TelemetrySettings.TIMING_WINDOW, receivers, Map.of());
+                        now,
+                        1,
+                        "",
+                        TTL,
+                        STALE_AFTER,
+                        MAX_SERIES,
+                        TelemetrySettings.TIMING_WINDOW,
+                        receivers,
+                        Map.of(),
+                        ZoneOffset.UTC,
+                        List.of(),
+                        OnCallSettings.NONE);
                 ClusterSnapshot empty = ClusterSnapshot.of(1, List.of());
                 for (String cluster : imported.clusters()) {
-                    entries.add(new RecordingEntry.Opened(0, now, cluster, "", empty, false, Map.of()));
+                    entries.add(new RecordingEntry.Opened(0, now, cluster, "", empty, false, Map.of(), null));
                 }
             }
             while (next < messages.size() && entries.size() < MAX_ENTRIES) {

@@ -13,6 +13,7 @@ import io.tocsin.model.Metric;
 import io.tocsin.model.Telemetry;
 import io.tocsin.platform.clock.RunningClock;
 import io.tocsin.record.FinishedRecording;
+import io.tocsin.record.RecordFixtures;
 import io.tocsin.record.Recorder;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingHeader;
@@ -128,7 +129,7 @@ class TrySpeedTest {
     }
 
     private static void record(Path recordings) throws IOException {
-        RecordingHeader header = new RecordingHeader(
+        RecordingHeader header = RecordFixtures.recordingHeader(
                 BEGIN, 1, "", TTL, Duration.ofHours(24), 1_000_000, Duration.ofSeconds(10), Set.of("log"), Map.of());
         List<List<Metric>> servers =
                 IntStream.range(0, SERVERS).mapToObj(TrySpeedTest::series).toList();
@@ -139,7 +140,7 @@ class TrySpeedTest {
                 Instant now = BEGIN.plus(INTERVAL.multipliedBy(scrape).dividedBy(SERVERS));
                 if (lane.needsSnapshots() || scrape == 0) {
                     lane.add(new RecordingEntry.Opened(
-                            0, now, "default", "", ClusterSnapshot.of(1, List.of()), scrape > 0, Map.of()));
+                            0, now, "default", "", ClusterSnapshot.of(1, List.of()), scrape > 0, Map.of(), null));
                 }
                 double value = scrape / SERVERS * (scrape % SERVERS == 0 ? 20 : 1);
                 lane.add(new RecordingEntry.Put(

@@ -460,7 +460,7 @@ class ReplayTest {
                 Recorder.start(new RecordingSettings(true, recordings, 1, 10), header, new SimpleMeterRegistry())) {
             Recorder.LaneRecording lane = recorder.lane(0);
             ClusterSnapshot empty = ClusterSnapshot.of(1, List.of());
-            lane.add(new RecordingEntry.Opened(0, BEGIN, "default", "", empty, false, Map.of()));
+            lane.add(new RecordingEntry.Opened(0, BEGIN, "default", "", empty, false, Map.of(), null));
             for (String node : List.of("pod-1", "web")) {
                 Metric reading = new Metric(Head.of("default", node, BEGIN, null), "load", 1);
                 lane.add(new RecordingEntry.Put(0, BEGIN, "default", List.of(reading)));
@@ -515,7 +515,7 @@ class ReplayTest {
         try (Recorder recorder =
                 Recorder.start(new RecordingSettings(true, recordings, 1, 10), header, new SimpleMeterRegistry())) {
             Recorder.LaneRecording lane = recorder.lane(0);
-            lane.add(new RecordingEntry.Opened(0, takeover, "default", hash, store.snapshot(), false, Map.of()));
+            lane.add(new RecordingEntry.Opened(0, takeover, "default", hash, store.snapshot(), false, Map.of(), null));
             lane.add(new RecordingEntry.Put(0, takeover, "default", List.of(memory(takeover.minusSeconds(1), 10))));
             lane.add(new RecordingEntry.Tick(0, takeover.plusSeconds(1)));
             FinishedRecording.end(recorder);
@@ -552,7 +552,7 @@ class ReplayTest {
                 Recorder.start(new RecordingSettings(true, recordings, 1, 10), header, new SimpleMeterRegistry())) {
             Recorder.LaneRecording lane = recorder.lane(0);
             ClusterSnapshot empty = ClusterSnapshot.of(1, List.of());
-            lane.add(new RecordingEntry.Opened(0, BEGIN, "default", "", empty, false, Map.of()));
+            lane.add(new RecordingEntry.Opened(0, BEGIN, "default", "", empty, false, Map.of(), null));
             lane.add(new RecordingEntry.Command(0, BEGIN, "default", "{\"what\":\"verdict\"}", null));
             lane.add(new RecordingEntry.Command(0, BEGIN, "default", "{\"what\":\"silence\",\"counts\":true}", null));
             lane.add(new RecordingEntry.Command(

@@ -11,6 +11,7 @@ import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Telemetry;
 import io.tocsin.record.FinishedRecording;
+import io.tocsin.record.RecordFixtures;
 import io.tocsin.record.Recorder;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingHeader;
@@ -54,7 +55,7 @@ final class SyntheticRecording {
 
     /** Writes a recording of some length into a folder; returns its number of readings. */
     long record(Path folder, Duration length) throws IOException {
-        RecordingHeader header = new RecordingHeader(
+        RecordingHeader header = RecordFixtures.recordingHeader(
                 BEGIN,
                 1,
                 "",
@@ -73,7 +74,8 @@ final class SyntheticRecording {
             for (int cluster = 0; cluster < clusters; cluster++) {
                 ClusterSnapshot empty = ClusterSnapshot.of(1, List.of());
                 int lane = cluster % LANES;
-                lanes[lane].add(new RecordingEntry.Opened(lane, BEGIN, name(cluster), "", empty, false, Map.of()));
+                lanes[lane].add(
+                        new RecordingEntry.Opened(lane, BEGIN, name(cluster), "", empty, false, Map.of(), null));
             }
             for (int ms = TICK_MS; ms <= length.toMillis(); ms += TICK_MS) {
                 Instant now = BEGIN.plusMillis(ms);
