@@ -301,13 +301,6 @@ public record OnCallSettings(
             }
         }
 
-        /** How long a shift lasts by the wall clock. For shifts of calendar months, this is their average length. */
-        public Duration length() {
-            return every instanceof Cadence.Monthly monthly
-                    ? ChronoUnit.MONTHS.getDuration().multipliedBy(monthly.months())
-                    : ((Cadence.Fixed) every).length();
-        }
-
         /** The same in another order. */
         public Layer with(Order other) {
             return new Layer(people, first, every, begins, hours, other);
@@ -444,11 +437,6 @@ public record OnCallSettings(
                 }
             }
             return found;
-        }
-
-        /** The same where there are no holidays. */
-        public List<Shift> around(Instant at, ZoneId zone) {
-            return around(at, zone, Set.of());
         }
     }
 }

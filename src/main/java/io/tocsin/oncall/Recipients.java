@@ -505,15 +505,6 @@ public final class Recipients {
         return found;
     }
 
-    /** When the quiet hours of a receiver's person end; null if the instant is in none, or the receiver is not one person's. */
-    public Instant quietUntil(String receiver, Instant at) {
-        return personOf(receiver)
-                .map(settings.personSettings()::get)
-                .map(PersonSettings::quietHours)
-                .map(hours -> hours.endAfter(at))
-                .orElse(null);
-    }
-
     /** The quiet hours of a receiver's person; null if there are none, or the receiver is not one person's. */
     public PersonSettings.QuietHours quietHours(String receiver) {
         return personOf(receiver)

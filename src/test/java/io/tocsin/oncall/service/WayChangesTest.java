@@ -159,7 +159,7 @@ class WayChangesTest {
         PersonStore.load(restarted, documents.all());
         assertThat(restarted.get().intervals(null, Severity.CRITICAL, Set.of("ann"), now))
                 .isEqualTo(Map.of("ann/call", Duration.ofMinutes(10)));
-        assertThat(restarted.get().quietUntil("ann/sms", Instant.parse("2026-03-02T14:00:00Z")))
+        assertThat(restarted.get().quietHours("ann/sms").endAfter(Instant.parse("2026-03-02T14:00:00Z")))
                 .isEqualTo("2026-03-02T22:00:00Z");
         requests.resetWays("ann").await();
         assertNotified("ann/sms 0", "ann/call 3");
