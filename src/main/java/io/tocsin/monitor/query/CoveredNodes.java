@@ -63,7 +63,13 @@ final class CoveredNodes {
                             Map<String, String> labels = new HashMap<>(own);
                             labels.putIfAbsent("cluster", cluster);
                             labels.putIfAbsent("node", node);
-                            return matchers.covers(labels);
+                            Coverage found = matchers.covers(labels);
+                            // the cluster of a subject says nothing about the other nodes there
+                            labels.remove("cluster");
+                            return matchers.requiredLabels().contains("subject")
+                                            && matchers.covers(labels) == Coverage.NONE
+                                    ? Coverage.NONE
+                                    : found;
                         })
                         .collect(Collectors.toSet());
     }
