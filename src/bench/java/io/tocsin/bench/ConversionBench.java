@@ -1,10 +1,13 @@
 package io.tocsin.bench;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.collect.metrics.MetricSeries;
 import io.tocsin.collect.metrics.MetricType;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
+import io.tocsin.model.Budget;
 import io.tocsin.model.Telemetry;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -13,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Measures the conversion of samples that metrics protocols receive to readings, on one thread. */
@@ -23,7 +27,13 @@ final class ConversionBench {
     private static final int ROUNDS = 5;
     private static final Duration EVERY = Duration.ofSeconds(15);
 
-    private final MetricsMapper mapper = new MetricsMapper(MappingSettings.DEFAULT);
+    private final MetricsMapper mapper = new MetricsMapper(
+            MappingSettings.DEFAULT,
+            ExporterSettings.NONE,
+            Set.of(),
+            1_000_000,
+            Budget.unlimited(),
+            new SimpleMeterRegistry());
     private final List<MetricSeries> series = new ArrayList<>(SERIES);
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 

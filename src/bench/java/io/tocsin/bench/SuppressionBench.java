@@ -81,7 +81,10 @@ final class SuppressionBench {
                         BEGIN.plus(TTL),
                         "ann",
                         "",
-                        BEGIN))
+                        BEGIN,
+                        List.of(),
+                        BEGIN,
+                        null))
                 .toList();
         SilenceIndex index = SilenceIndex.of(all);
         try (RuleSet rules = compiled(Map.of("threshold/all.drl", ALERTS))) {

@@ -6,6 +6,7 @@ import io.tocsin.evaluate.StateBlocks;
 import io.tocsin.model.Metric;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.store.RetentionSettings;
 import io.tocsin.store.SqlStore;
 import io.tocsin.store.StoreSettings;
 import java.io.IOException;
@@ -115,8 +116,10 @@ final class WindowBench {
         Measurement result = new Measurement("save_windows", "all windows saved to SQLite, and restored")
                 .with("windows", series * WINDOWS_PER_SERIES);
         Path folder = Files.createTempDirectory("tocsin-bench");
-        try (SqlStore store =
-                SqlStore.open(new StoreSettings(null, folder), new SimpleMeterRegistry(), Clock.systemUTC())) {
+        try (SqlStore store = SqlStore.open(
+                new StoreSettings(null, folder, StoreSettings.DEGRADED_AFTER, null, RetentionSettings.DEFAULT),
+                new SimpleMeterRegistry(),
+                Clock.systemUTC())) {
             long epoch = store.claim(Traffic.CLUSTER).epoch();
             // the second save replaces rows, as all but the first of a cluster do
             save(monitor, store, epoch, new Measurement("", ""));

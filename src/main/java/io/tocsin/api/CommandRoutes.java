@@ -77,7 +77,8 @@ final class CommandRoutes {
         Duration lasts = Ack.FOREVER.equals(written) ? null : fields.duration("for");
         String team = fields.optional("for_team", MAX_NAME_LENGTH);
         return id -> {
-            Command.Acknowledge ack = new Command.Acknowledge(id, by, message == null ? "" : message, null, null);
+            Command.Acknowledge ack =
+                    new Command.Acknowledge(id, by, message == null ? "" : message, null, null, false, null);
             Command lasting = written == null ? ack : ack.lasting(lasts);
             Command command = team == null ? lasting : new Command.Limited(lasting, AccountScope.ALL, team);
             return commands.execute(Caller.of(ctx).limited(command))

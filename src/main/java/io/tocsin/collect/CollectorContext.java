@@ -36,13 +36,15 @@ public record CollectorContext(
 
     /** Without bodies yet, and without other members. */
     public CollectorContext(String cluster, String node, TimerClock clock, MeterRegistry registry) {
-        this(cluster, node, clock, registry, WorkSharing.ALONE);
-    }
-
-    /** Without bodies yet. */
-    public CollectorContext(
-            String cluster, String node, TimerClock clock, MeterRegistry registry, WorkSharing sharing) {
-        this(cluster, node, clock, registry, new AtomicLong(), new OverloadAlert(), sharing, Budget.unlimited());
+        this(
+                cluster,
+                node,
+                clock,
+                registry,
+                new AtomicLong(),
+                new OverloadAlert(),
+                WorkSharing.ALONE,
+                Budget.unlimited());
     }
 
     /** The same within a budget. */

@@ -18,12 +18,10 @@ import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.platform.settings.ExtraSettings;
 import io.tocsin.plugin.PluginReader;
 import io.tocsin.plugin.PluginSettings;
-import io.tocsin.record.RecordingSettings;
 import io.tocsin.recover.RecoverySettings;
 import io.tocsin.report.ReportSettings;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.store.StoreSettings;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 

@@ -47,11 +47,6 @@ public final class Connector {
     private final WorkerExecutor threads;
     private final Map<String, Future<List<InetAddress>>> running = new HashMap<>();
 
-    /** Without a proxy. */
-    public Connector(Vertx vertx) {
-        this(vertx, "tocsin-lookup", ProxySettings.NONE);
-    }
-
     /**
      * With the names of this host.
      *

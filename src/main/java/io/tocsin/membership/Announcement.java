@@ -43,19 +43,6 @@ record Announcement(
         }
     }
 
-    /** The first one of a member, which has not compared its rules yet. */
-    Announcement(
-            String place,
-            String node,
-            String name,
-            String version,
-            String ruleHash,
-            MemberState state,
-            boolean shared,
-            Instant since) {
-        this(place, node, name, version, ruleHash, state, shared, since, false, null);
-    }
-
     Announcement with(String ruleHash, MemberState state) {
         return new Announcement(place, node, name, version, ruleHash, state, shared, since, outvoted, setup);
     }

@@ -30,29 +30,6 @@ public record HazelcastSettings(
         members = List.copyOf(members);
     }
 
-    /** Settings without a key. */
-    public HazelcastSettings(
-            boolean enabled,
-            String clusterName,
-            String host,
-            int port,
-            List<String> members,
-            String serviceDns,
-            int busPort) {
-        this(enabled, clusterName, host, port, members, serviceDns, busPort, null);
-    }
-
-    /** Settings with any port for the event bus. */
-    public HazelcastSettings(
-            boolean enabled, String clusterName, String host, int port, List<String> members, String serviceDns) {
-        this(enabled, clusterName, host, port, members, serviceDns, 0);
-    }
-
-    /** Settings with a member list. */
-    public HazelcastSettings(boolean enabled, String clusterName, String host, int port, List<String> members) {
-        this(enabled, clusterName, host, port, members, null);
-    }
-
     /**
      * These settings for a member with accounts. Ports without a key would let everybody get around those, so a lone member closes them.
      *
@@ -62,7 +39,7 @@ public record HazelcastSettings(
     HazelcastSettings withAccounts(boolean sharedStore) {
         boolean alone = !listsOthers() && (!sharedStore || Loopback.is(host));
         return keyFile == null && alone
-                ? new HazelcastSettings(false, clusterName, host, port, members, serviceDns, busPort)
+                ? new HazelcastSettings(false, clusterName, host, port, members, serviceDns, busPort, null)
                 : this;
     }
 

@@ -150,7 +150,9 @@ final class MemberSession {
                 "none",
                 MemberState.STARTING,
                 self.sharedStore(),
-                self.clock().get().truncatedTo(ChronoUnit.MILLIS));
+                self.clock().get().truncatedTo(ChronoUnit.MILLIS),
+                false,
+                null);
     }
 
     /**

@@ -48,17 +48,13 @@ final class MemberTable {
             List<MemberView> departed,
             Set<String> outvoted,
             Map<String, MemberSetup> setups) {
-        static final View EMPTY = new View(List.of(), List.of(), List.of());
+        static final View EMPTY = new View(List.of(), List.of(), List.of(), Set.of(), Map.of());
 
         View {
             members = List.copyOf(members);
             foreign = List.copyOf(foreign);
             departed = List.copyOf(departed);
             outvoted = Set.copyOf(outvoted);
-        }
-
-        View(List<MemberView> members, List<MemberView> foreign, List<MemberView> departed) {
-            this(members, foreign, departed, Set.of(), Map.of());
         }
 
         /** Members, then foreign processes, then departed members. */

@@ -34,20 +34,6 @@ public record Because(
         facts = List.copyOf(facts);
     }
 
-    /** A reason that counts no series. */
-    public Because(
-            RuleRef rule,
-            Severity severity,
-            String message,
-            Duration holdFor,
-            Duration quietFor,
-            List<Object> facts,
-            int omitted,
-            String ruleHash,
-            Instant lostAt) {
-        this(rule, severity, message, holdFor, quietFor, facts, omitted, ruleHash, lostAt, null);
-    }
-
     /** The same with a derived {@link ClusterHealth} as text, because that is no reading that could be restored or waited for. */
     public Because withDerivedAsText() {
         for (Object fact : facts) {
@@ -69,18 +55,6 @@ public record Because(
                 ? "derived cluster health: " + health.status().wire() + ", " + health.healthyNodes() + " of "
                         + health.totalNodes() + " nodes healthy"
                 : fact;
-    }
-
-    /** A reason from the rule set in force, whose finding holds. */
-    public Because(
-            RuleRef rule,
-            Severity severity,
-            String message,
-            Duration holdFor,
-            Duration quietFor,
-            List<Object> facts,
-            int omitted) {
-        this(rule, severity, message, holdFor, quietFor, facts, omitted, null, null);
     }
 
     /** The same with its rule set, unless it has one. */

@@ -42,31 +42,6 @@ public record Silence(
         accountMatchers = List.copyOf(accountMatchers);
     }
 
-    /** A new one. */
-    public Silence(
-            String id,
-            List<LabelMatcher> matchers,
-            Instant startsAt,
-            Instant endsAt,
-            String createdBy,
-            String comment,
-            Instant updatedAt,
-            List<LabelMatcher> accountMatchers) {
-        this(id, matchers, startsAt, endsAt, createdBy, comment, updatedAt, accountMatchers, updatedAt, null);
-    }
-
-    /** A new one without {@link #accountMatchers}. */
-    public Silence(
-            String id,
-            List<LabelMatcher> matchers,
-            Instant startsAt,
-            Instant endsAt,
-            String createdBy,
-            String comment,
-            Instant updatedAt) {
-        this(id, matchers, startsAt, endsAt, createdBy, comment, updatedAt, List.of());
-    }
-
     /** Whether it is in force at an instant. */
     public boolean active(Instant at) {
         return !at.isBefore(startsAt) && at.isBefore(endsAt);

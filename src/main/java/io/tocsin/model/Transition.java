@@ -34,33 +34,6 @@ public record Transition(
                 circumstances == null ? EarlierTexts.circumstances(kind, detail, null) : List.copyOf(circumstances);
     }
 
-    /** One whose circumstances only its detail states, as in the history that an earlier release has stored. */
-    public Transition(
-            String alertId,
-            long revision,
-            ChangeKind kind,
-            Reason reason,
-            Instant at,
-            Cause cause,
-            String detail,
-            String by,
-            List<String> to) {
-        this(alertId, revision, kind, reason, at, cause, detail, by, to, null);
-    }
-
-    /** Of which the kind says all. */
-    public Transition(
-            String alertId,
-            long revision,
-            ChangeKind kind,
-            Instant at,
-            Cause cause,
-            String detail,
-            String by,
-            List<String> to) {
-        this(alertId, revision, kind, null, at, cause, detail, by, to);
-    }
-
     /** Whether it tells of a recovery action: one that begins, ends, waits or is stopped. */
     public boolean recovery() {
         return kind == ChangeKind.ROUTED && by != null;

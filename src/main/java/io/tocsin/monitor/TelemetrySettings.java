@@ -32,10 +32,4 @@ public record TelemetrySettings(
         infoLabels = Set.copyOf(infoLabels);
         transientNodes = List.copyOf(transientNodes);
     }
-
-    /** All labels distinguish series, and no node is transient. */
-    public TelemetrySettings(
-            Duration defaultTtl, RecordingSettings record, int maxClusters, int maxSeries, Duration timingWindow) {
-        this(defaultTtl, record, maxClusters, maxSeries, timingWindow, Set.of(), List.of());
-    }
 }

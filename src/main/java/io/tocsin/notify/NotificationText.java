@@ -281,11 +281,6 @@ public final class NotificationText {
                 .toList();
     }
 
-    /** The same with times in UTC. */
-    public static List<String> lines(Notification notification) {
-        return lines(notification, ZoneOffset.UTC);
-    }
-
     /** What the alert says now and said when it fired, with the detail of the change or why it ended: for a short message. */
     public static String message(Notification notification) {
         Alert alert = notification.alert();

@@ -191,7 +191,10 @@ final class ScenarioSimulator implements AutoCloseable {
                 now.plus(silence.lasts()),
                 silence.by(),
                 silence.comment(),
-                now));
+                now,
+                List.of(),
+                now,
+                null));
         SilenceIndex all = SilenceIndex.of(silences, maintenance);
         for (ClusterSimulator cluster : clusters.values()) {
             cluster.monitor().silence(all, now);

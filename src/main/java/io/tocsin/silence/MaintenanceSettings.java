@@ -43,18 +43,6 @@ public record MaintenanceSettings(
         MatcherSet.of(matchers);
     }
 
-    /** A window that does not name {@code holiday}. */
-    public MaintenanceSettings(
-            String name,
-            Set<DayOfWeek> days,
-            LocalTime from,
-            LocalTime to,
-            ZoneId zone,
-            List<LabelMatcher> matchers,
-            String comment) {
-        this(name, days, from, to, zone, matchers, comment, null);
-    }
-
     /**
      * One occurrence.
      *

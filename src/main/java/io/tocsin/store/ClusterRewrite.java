@@ -80,7 +80,9 @@ final class ClusterRewrite {
                             List.of(),
                             List.of(),
                             List.of(),
-                            0));
+                            0,
+                            List.of(),
+                            List.of()));
         }
         writeSourcesAndNumbers(connection);
         writeReadings(connection);

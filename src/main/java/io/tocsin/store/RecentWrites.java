@@ -66,7 +66,9 @@ final class RecentWrites {
                 List.of(),
                 List.of(),
                 all.forgotten(),
-                all.lifeFloor());
+                all.lifeFloor(),
+                List.of(),
+                List.of());
         if (!part.isEmpty()) {
             List<byte[]> packed = commit.packed() == null
                     ? null

@@ -19,24 +19,9 @@ public record StoreSettings(
     /** The default of {@link #degradedAfter}. */
     public static final Duration DEGRADED_AFTER = Duration.ofSeconds(5);
 
-    /** With the default retention. */
-    public StoreSettings(String url, Path data, Duration degradedAfter, PostgresSettings server) {
-        this(url, data, degradedAfter, server, RetentionSettings.DEFAULT);
-    }
-
-    /** An SQLite file with the default {@link #degradedAfter}. */
-    public StoreSettings(String url, Path data) {
-        this(url, data, DEGRADED_AFTER);
-    }
-
-    /** An SQLite file. */
-    public StoreSettings(String url, Path data, Duration degradedAfter) {
-        this(url, data, degradedAfter, null);
-    }
-
     /** A database of a PostgreSQL server. */
     public static StoreSettings of(PostgresSettings server, Path data, Duration degradedAfter) {
-        return new StoreSettings(server.url(), data, degradedAfter, server);
+        return new StoreSettings(server.url(), data, degradedAfter, server, RetentionSettings.DEFAULT);
     }
 
     /** Whether several members can share the database. */

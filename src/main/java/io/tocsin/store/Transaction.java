@@ -49,33 +49,6 @@ public record Transaction(
         goneSeries = List.copyOf(goneSeries);
     }
 
-    /** One that leaves the stored readings as they are. */
-    public Transaction(
-            String cluster,
-            long epoch,
-            Instant at,
-            List<Change> changes,
-            List<Notification> notifications,
-            List<SeenSource> sources,
-            List<String> gone,
-            List<Telemetry> diagnostics,
-            List<String> forgotten,
-            long lifeFloor) {
-        this(
-                cluster,
-                epoch,
-                at,
-                changes,
-                notifications,
-                sources,
-                gone,
-                diagnostics,
-                forgotten,
-                lifeFloor,
-                List.of(),
-                List.of());
-    }
-
     /** Whether there is nothing to write. */
     public boolean isEmpty() {
         return changes.isEmpty()

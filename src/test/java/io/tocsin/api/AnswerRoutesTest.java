@@ -24,6 +24,7 @@ import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.notify.LogCapture;
 import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.SampleNotifications;
@@ -213,7 +214,7 @@ class AnswerRoutesTest {
         assertPage(answer(link + "?to=eve", "next_person"), 200, "Escalated by mail.");
         assertPage(answer(link, "next_person"), 200, "This link was used", "the alert was escalated");
 
-        assertThat(api.commands).containsExactly(new Command.NextPerson(ID, "mail"));
+        assertThat(api.commands).containsExactly(PortFixtures.nextPerson(ID, "mail"));
         await().untilAsserted(() -> assertThat(entries())
                 .extracting(AuditLog.Entry::action, AuditLog.Entry::actor)
                 .contains(tuple("next_person", "mail")));

@@ -15,7 +15,7 @@ import io.tocsin.collect.alertmanager.AlertmanagerProtocol;
 import io.tocsin.collect.checkin.CheckInVerticle;
 import io.tocsin.collect.http.HttpIntakeSettings;
 import io.tocsin.collect.http.TelemetryProtocol;
-import io.tocsin.collect.metrics.MetricsMapper;
+import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.collect.push.OtlpProtocol;
 import io.tocsin.collect.push.PushSettings;
 import io.tocsin.collect.push.RemoteWriteProtocol;
@@ -32,12 +32,12 @@ import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.LimitType;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.owner.MemoryDocuments;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.platform.call.Refusals;
@@ -123,7 +123,7 @@ final class ApiFixture implements AutoCloseable {
         FakeClusterRouter clusterRouter = new FakeClusterRouter(vertx);
         CollectorContext collector = clusterRouter.collector;
         MappingSettings mapping = MappingSettings.DEFAULT;
-        SeriesFinder series = new SeriesFinder(new MetricsMapper(mapping), mapping);
+        SeriesFinder series = new SeriesFinder(MetricsFixtures.metricsMapper(mapping), mapping);
         var documents = new CheckInVerticle.Documents(
                 (name, limited, change) ->
                         CompletableFuture.completedFuture(jobs.compute(name, (any, before) -> change.apply(before))),
@@ -241,11 +241,11 @@ final class ApiFixture implements AutoCloseable {
                 .rules(RULE)
                 .state(state)
                 .revision(2, NOW);
-        Because because = new Because(
+        Because because = ModelFixtures.because(
                 RULE, severity, "memory at 91 %", Duration.ofSeconds(30), Duration.ZERO, List.of("a fact"), 0);
         history.lives.put(id, alert.life(because));
-        history.transitions.add(
-                new Transition(id, 2, ChangeKind.FIRED, NOW, Cause.DEADLINE, "held for 30s", null, List.of()));
+        history.transitions.add(ModelFixtures.transition(
+                id, 2, ChangeKind.FIRED, NOW, Cause.DEADLINE, "held for 30s", null, List.of()));
         history.notifications.add(new Notification(
                 alert.alert(),
                 "slack",

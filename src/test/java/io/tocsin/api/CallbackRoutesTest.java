@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.Failure;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.notify.Answer;
 import io.tocsin.notify.Callback;
 import io.tocsin.notify.ReceiverAnswer;
@@ -143,7 +144,8 @@ class CallbackRoutesTest {
         send(answer(Answer.RESOLVE, null));
         assertThat(api.commands)
                 .containsExactly(
-                        new Command.Acknowledge(ID, "Ann", "", null, "slack"), new Command.Resolve(ID, "Ann", "slack"));
+                        PortFixtures.acknowledge(ID, "Ann", "", null, "slack"),
+                        new Command.Resolve(ID, "Ann", "slack"));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.Failure;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -45,7 +46,8 @@ class CommandRoutesTest {
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.bodyAsJsonObject().getString("id")).isEqualTo(ID);
         assertThat(api.commands)
-                .containsExactly(new Command.Acknowledge(ID, "ann", "on it", null, null).lasting(Duration.ofHours(2)));
+                .containsExactly(
+                        PortFixtures.acknowledge(ID, "ann", "on it", null, null).lasting(Duration.ofHours(2)));
     }
 
     @Test
@@ -62,8 +64,8 @@ class CommandRoutesTest {
                         "acknowledged_at: unknown key, ignored; allowed: acknowledged_by, message, for, for_team");
         assertThat(api.commands)
                 .containsExactly(
-                        new Command.Acknowledge(ID, "ann", "on it", null, null).lasting(Duration.ofHours(1)),
-                        new Command.Acknowledge(ID, "ann", "on it", null, null).lasting(Duration.ofHours(2)));
+                        PortFixtures.acknowledge(ID, "ann", "on it", null, null).lasting(Duration.ofHours(1)),
+                        PortFixtures.acknowledge(ID, "ann", "on it", null, null).lasting(Duration.ofHours(2)));
     }
 
     @Test
@@ -75,7 +77,9 @@ class CommandRoutesTest {
             var response = api.call(HttpMethod.POST, ACK, Buffer.buffer(body), "Content-Type", type);
             assertThat(response.statusCode()).as(type).isEqualTo(200);
         }
-        assertThat(api.commands).hasSize(3).containsOnly(new Command.Acknowledge(ID, "ann", "cpu=99% now", null, null));
+        assertThat(api.commands)
+                .hasSize(3)
+                .containsOnly(PortFixtures.acknowledge(ID, "ann", "cpu=99% now", null, null));
     }
 
     @Test
@@ -83,7 +87,7 @@ class CommandRoutesTest {
         api.answerCommands(0, null);
         api.post(ACK, new JsonObject().put("acknowledged_by", "ann").putNull("ack_for"));
 
-        assertThat(api.commands).containsExactly(new Command.Acknowledge(ID, "ann", "", null, null));
+        assertThat(api.commands).containsExactly(PortFixtures.acknowledge(ID, "ann", "", null, null));
     }
 
     @Test
@@ -119,7 +123,7 @@ class CommandRoutesTest {
 
         assertThat(list.statusCode()).isEqualTo(400);
         assertThat(api.commands)
-                .containsExactly(new Command.NextPerson(ID, "ann"), new Command.NextPerson(ID, "ann", "db"));
+                .containsExactly(PortFixtures.nextPerson(ID, "ann"), new Command.NextPerson(ID, "ann", "db"));
     }
 
     private int escalate(String key, String by) throws Exception {

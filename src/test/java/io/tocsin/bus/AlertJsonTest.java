@@ -91,7 +91,7 @@ class AlertJsonTest {
     }
 
     private static Transition transition() {
-        return new Transition(
+        return ModelFixtures.transition(
                 SampleAlerts.firing().id(),
                 7,
                 ChangeKind.ESCALATED,
@@ -128,7 +128,7 @@ class AlertJsonTest {
 
     @Test
     void reasonsContainTheirFacts() {
-        Because because = new Because(
+        Because because = ModelFixtures.because(
                 new RuleRef("node is silent", "absence/node.drl", 3),
                 Severity.WARNING,
                 "no word",

@@ -51,7 +51,7 @@ class LifeJsonTest {
     private static final LifeJson JSON = new LifeJson();
 
     private static Because because(Object... facts) {
-        return new Because(
+        return ModelFixtures.because(
                 new RuleRef("memory is above 85 percent", "threshold/memory.drl", 12),
                 Severity.WARNING,
                 "memory at 90 %",

@@ -23,7 +23,8 @@ class ConnectorVertxTest {
                 .listen(0, "127.0.0.1")
                 .await(60, TimeUnit.SECONDS)
                 .actualPort();
-        HttpClient client = new ConnectorVertx(new Connector(vertx), Duration.ofMillis(200), ClientTlsSettings.DEFAULT)
+        HttpClient client = new ConnectorVertx(
+                        ConnectFixtures.connector(vertx), Duration.ofMillis(200), ClientTlsSettings.DEFAULT)
                 .createHttpClient(new HttpClientOptions());
         RequestOptions options =
                 new RequestOptions().setHost("127.0.0.1").setPort(port).setURI("/");

@@ -196,7 +196,7 @@ class PortCheckTest {
     }
 
     private PortCheck check() {
-        return new PortCheck(new Connector(vertx), "127.0.0.1", port, PATIENT);
+        return new PortCheck(ConnectFixtures.connector(vertx), "127.0.0.1", port, PATIENT);
     }
 
     private void run(PortCheck check) throws Exception {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.FreePorts;
 import io.tocsin.cli.CliFixture;
 import io.tocsin.config.Settings;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.connect.Connector;
 import io.tocsin.fake.FakeNtfy;
 import io.tocsin.fake.FakePagerDuty;
@@ -67,7 +68,7 @@ final class SiteReceivers implements AutoCloseable {
     final Settings settings;
 
     private final Vertx vertx = Vertx.vertx();
-    private final Connector connector = new Connector(vertx);
+    private final Connector connector = ConnectFixtures.connector(vertx);
     private volatile Instant now = OrdinaryIncident.START;
     private final FakeNtfy ntfy = new FakeNtfy(vertx, () -> now);
     private final AtomicInteger requests = new AtomicInteger();

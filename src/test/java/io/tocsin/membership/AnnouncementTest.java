@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AnnouncementTest {
     private static final String PLACE = "10.0.0.1:5701";
-    private static final Announcement GOOD =
-            new Announcement(PLACE, "tocsin-0:5701", "web", "1.2", "abc", MemberState.READY, true, Instant.EPOCH);
+    private static final Announcement GOOD = MembershipFixtures.announcement(
+            PLACE, "tocsin-0:5701", "web", "1.2", "abc", MemberState.READY, true, Instant.EPOCH);
 
     @Test
     void announcementSurvivesARoundTrip() throws Exception {

@@ -94,14 +94,14 @@ class ConsistencyCheckTest {
     @Test
     void startingMemberIsNeitherCheckedNorCounted() {
         MemberView file = member("10.0.0.1:1", "alpha", "1", "h", false);
-        MemberView newcomer = MemberView.of(
-                new Announcement("10.0.0.2:1", "n", "alpha", "2", "none", MemberState.STARTING, false, Instant.EPOCH));
+        MemberView newcomer = MemberView.of(MembershipFixtures.announcement(
+                "10.0.0.2:1", "n", "alpha", "2", "none", MemberState.STARTING, false, Instant.EPOCH));
         assertThat(ConsistencyCheck.of(List.of(file, newcomer), Map.of(newcomer.place(), Duration.ofHours(1))))
                 .allMatch(one -> one.differs().isEmpty());
     }
 
     private static MemberView member(String place, String name, String version, String hash, boolean shared) {
-        return MemberView.of(
-                new Announcement(place, place, name, version, hash, MemberState.READY, shared, Instant.EPOCH));
+        return MemberView.of(MembershipFixtures.announcement(
+                place, place, name, version, hash, MemberState.READY, shared, Instant.EPOCH));
     }
 }

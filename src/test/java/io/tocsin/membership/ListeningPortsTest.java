@@ -24,7 +24,7 @@ class ListeningPortsTest {
     void noPortIsOpenOnOtherInterfaces() throws Exception {
         List<String> before = listeningBeyondLoopback();
         Membership member = new Membership(
-                new HazelcastSettings(true, "tocsin", "127.0.0.1", FreePorts.free(), List.of()),
+                MembershipFixtures.hazelcastSettings(true, "tocsin", "127.0.0.1", FreePorts.free(), List.of()),
                 MembershipFixtures.localMember("here", "1", true, Instant::now),
                 new VertxOptions(),
                 new SimpleMeterRegistry());

@@ -119,7 +119,7 @@ class MemberReadingsTest {
         View both = view(A, B);
         MemberView odd =
                 both.members().get(1).withDifferences(Duration.ofSeconds(-3600), Set.of(MemberDifference.RULES));
-        View judged = new View(List.of(both.members().get(0), odd), List.of(), List.of());
+        View judged = new View(List.of(both.members().get(0), odd), List.of(), List.of(), Set.of(), Map.of());
         assertThat(metrics(judged))
                 .containsEntry("member_differs rules", 1.0)
                 .containsEntry("member_differs version", 0.0)
@@ -227,7 +227,7 @@ class MemberReadingsTest {
 
     @Test
     void ownEntryIsFoundByHostNameBeforeDnsKnowsIt() {
-        HazelcastSettings pod = new HazelcastSettings(true, "t", "127.0.0.1", 5701, List.of());
+        HazelcastSettings pod = MembershipFixtures.hazelcastSettings(true, "t", "127.0.0.1", 5701, List.of());
         assertThat(ConfiguredMembers.isMe("localhost:5701", pod, "127.0.0.1", "web"))
                 .isTrue();
         assertThat(ConfiguredMembers.isMe("localhost:5702", pod, "127.0.0.1", "web"))
@@ -243,7 +243,7 @@ class MemberReadingsTest {
     }
 
     private void announce(String place, String node, MemberState state) {
-        announcements.put(place, new Announcement(place, node, "host", "1", "h", state, true, START));
+        announcements.put(place, MembershipFixtures.announcement(place, node, "host", "1", "h", state, true, START));
     }
 
     private View view(String... present) {

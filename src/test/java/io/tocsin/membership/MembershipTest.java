@@ -214,7 +214,10 @@ class MembershipTest {
     @Test
     void disabledHazelcastMeansALocalBus() throws Exception {
         Membership members = new Membership(
-                new HazelcastSettings(false, "x", "127.0.0.1", 1, List.of()), self(), new VertxOptions(), registry);
+                MembershipFixtures.hazelcastSettings(false, "x", "127.0.0.1", 1, List.of()),
+                self(),
+                new VertxOptions(),
+                registry);
         started.add(members);
         Vertx vertx = of(members.start());
 
@@ -257,7 +260,10 @@ class MembershipTest {
     @Test
     void vertxMetricsAreInTheGivenRegistry() throws Exception {
         Membership members = new Membership(
-                new HazelcastSettings(false, "x", "127.0.0.1", 1, List.of()), self(), new VertxOptions(), registry);
+                MembershipFixtures.hazelcastSettings(false, "x", "127.0.0.1", 1, List.of()),
+                self(),
+                new VertxOptions(),
+                registry);
         started.add(members);
         Vertx vertx = of(members.start());
         vertx.eventBus().consumer("somewhere", message -> message.reply("yes"));
@@ -295,7 +301,7 @@ class MembershipTest {
 
     private Membership at(String host) {
         return new Membership(
-                new HazelcastSettings(true, "tocsin", host, FreePorts.free(), List.of()),
+                MembershipFixtures.hazelcastSettings(true, "tocsin", host, FreePorts.free(), List.of()),
                 self(),
                 new VertxOptions(),
                 registry);
@@ -303,7 +309,10 @@ class MembershipTest {
 
     private Membership members(int port, List<String> list) {
         Membership members = new Membership(
-                new HazelcastSettings(true, "tocsin", "127.0.0.1", port, list), self(), new VertxOptions(), registry);
+                MembershipFixtures.hazelcastSettings(true, "tocsin", "127.0.0.1", port, list),
+                self(),
+                new VertxOptions(),
+                registry);
         started.add(members);
         return members;
     }

@@ -17,7 +17,7 @@ class NamesOthersTest {
             192.0.2.1, 5701, 127.0.0.1:5701, false
             """)
     void defaultListNamesNobodyOnceTheHostIsSet(String host, int port, String member, boolean others) {
-        HazelcastSettings settings = new HazelcastSettings(true, "tocsin", host, port, List.of(member));
+        HazelcastSettings settings = MembershipFixtures.hazelcastSettings(true, "tocsin", host, port, List.of(member));
         assertThat(Membership.namesOthers(settings, host, "m1")).isEqualTo(others);
     }
 }

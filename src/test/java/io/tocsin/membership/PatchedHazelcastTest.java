@@ -42,8 +42,8 @@ class PatchedHazelcastTest {
     void silentMemberUsesNoProcessorTimeOfOthers(boolean withKey) throws Exception {
         try (ServerSocket frozen = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             int port = frozen.getLocalPort();
-            HazelcastSettings settings =
-                    new HazelcastSettings(true, "frozen-" + port, "127.0.0.1", 0, List.of("127.0.0.1:" + port));
+            HazelcastSettings settings = MembershipFixtures.hazelcastSettings(
+                    true, "frozen-" + port, "127.0.0.1", 0, List.of("127.0.0.1:" + port));
             Duration spent = Duration.ZERO;
             // on a busy machine, this thread may stand still while the other one joins
             for (int tries = 0; spent.isZero() && tries < 3; tries++) {

@@ -190,7 +190,7 @@ class RepairingClusterManagerTest {
     }
 
     private HazelcastSettings settings(int at) {
-        return new HazelcastSettings(true, name, "127.0.0.1", at, List.of("127.0.0.1:" + port));
+        return MembershipFixtures.hazelcastSettings(true, name, "127.0.0.1", at, List.of("127.0.0.1:" + port));
     }
 
     private Vertx member(int at) throws TimeoutException {

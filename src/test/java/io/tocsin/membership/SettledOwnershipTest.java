@@ -264,7 +264,11 @@ class SettledOwnershipTest {
     @Test
     void otherApplicationsDoNotCount() {
         ownership.update(new MemberTable.View(
-                List.of(ready(ME)), List.of(MemberView.foreign(OTHER), MemberView.foreign(THIRD)), List.of()));
+                List.of(ready(ME)),
+                List.of(MemberView.foreign(OTHER), MemberView.foreign(THIRD)),
+                List.of(),
+                Set.of(),
+                Map.of()));
         pass(Duration.ofSeconds(2));
         see(ready(ME));
         assertThat(ownership.minority()).isFalse();
@@ -272,7 +276,7 @@ class SettledOwnershipTest {
     }
 
     private void see(MemberView... members) {
-        ownership.update(new MemberTable.View(List.of(members), List.of(), departed));
+        ownership.update(new MemberTable.View(List.of(members), List.of(), departed, Set.of(), Map.of()));
     }
 
     private void pass(Duration time) {
@@ -294,6 +298,7 @@ class SettledOwnershipTest {
     }
 
     private static MemberView with(String place, String hash, MemberState state) {
-        return MemberView.of(new Announcement(place, place, "host", "1", hash, state, true, Instant.EPOCH));
+        return MemberView.of(
+                MembershipFixtures.announcement(place, place, "host", "1", hash, state, true, Instant.EPOCH));
     }
 }

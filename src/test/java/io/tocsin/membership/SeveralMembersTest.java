@@ -234,7 +234,8 @@ class SeveralMembersTest {
         int port = FreePorts.free();
         Membership first = ready(member(port, List.of("localhost:" + port)));
         Membership second = new Membership(
-                new HazelcastSettings(true, name, "127.0.0.2", FreePorts.free(), List.of("localhost:" + port)),
+                MembershipFixtures.hazelcastSettings(
+                        true, name, "127.0.0.2", FreePorts.free(), List.of("localhost:" + port)),
                 self("b", true),
                 new VertxOptions(),
                 new SimpleMeterRegistry());
@@ -262,7 +263,8 @@ class SeveralMembersTest {
             VertxOptions options = new VertxOptions();
             options.getEventBusOptions().setClusterPublicPort(full.getLocalPort());
             Membership second = new Membership(
-                    new HazelcastSettings(true, name, "127.0.0.1", FreePorts.free(), List.of(first.address())),
+                    MembershipFixtures.hazelcastSettings(
+                            true, name, "127.0.0.1", FreePorts.free(), List.of(first.address())),
                     self("b", true),
                     options,
                     new SimpleMeterRegistry());
@@ -335,7 +337,8 @@ class SeveralMembersTest {
 
         announcements.put(
                 older.getCluster().getLocalMember().getAttribute(MemberAnnouncer.ID),
-                new Announcement(place, place, "a", "1", "h", MemberState.READY, true, Instant.now()).toJson());
+                MembershipFixtures.announcement(place, place, "a", "1", "h", MemberState.READY, true, Instant.now())
+                        .toJson());
         assertThatThrownBy(() -> of(joins)).hasMessageContaining("store.url: " + place + " is in the cluster");
     }
 
@@ -358,7 +361,9 @@ class SeveralMembersTest {
                 .completion());
         var announcements = older.<String, Object>getReplicatedMap("tocsin.members");
         String id = older.getCluster().getLocalMember().getAttribute(MemberAnnouncer.ID);
-        Object announcement = new Announcement(place, place, "a", "1", "h", MemberState.READY, true, theirs).toJson();
+        Object announcement = MembershipFixtures.announcement(
+                        place, place, "a", "1", "h", MemberState.READY, true, theirs)
+                .toJson();
         announcements.addEntryListener(new EntryAdapter<>() {
             @Override
             public void onEntryEvent(EntryEvent<String, Object> event) {
@@ -458,7 +463,7 @@ class SeveralMembersTest {
     @Test
     void membersFindEachOtherByAServiceName() throws Exception {
         int port = FreePorts.free();
-        HazelcastSettings pod = new HazelcastSettings(true, name, "127.0.0.1", port, List.of(), "localhost");
+        HazelcastSettings pod = new HazelcastSettings(true, name, "127.0.0.1", port, List.of(), "localhost", 0, null);
         Membership first = new Membership(pod, self("pod", true), new VertxOptions(), new SimpleMeterRegistry());
         started.add(first);
         of(first.start());
@@ -549,7 +554,10 @@ class SeveralMembersTest {
     private Membership members(int port, List<String> list, LocalMember self) {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         Membership members = new Membership(
-                new HazelcastSettings(true, name, "127.0.0.1", port, list), self, new VertxOptions(), registry);
+                MembershipFixtures.hazelcastSettings(true, name, "127.0.0.1", port, list),
+                self,
+                new VertxOptions(),
+                registry);
         registries.put(members, registry);
         reports.put(members, new ConcurrentHashMap<>());
         started.add(members);

@@ -41,7 +41,7 @@ class UnhandledExceptionLogTest {
 
     private final ManualClock clock = new ManualClock(Instant.parse("2026-03-03T12:00:00Z"));
     private final Membership member = new Membership(
-            new HazelcastSettings(true, CLUSTER, "127.0.0.1", FreePorts.free(), List.of()),
+            MembershipFixtures.hazelcastSettings(true, CLUSTER, "127.0.0.1", FreePorts.free(), List.of()),
             MembershipFixtures.localMember("here", "1", true, clock::instant).withNanos(clock::nanos),
             new VertxOptions(),
             new SimpleMeterRegistry());

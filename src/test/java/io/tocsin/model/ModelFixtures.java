@@ -1,5 +1,6 @@
 package io.tocsin.model;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -44,5 +45,41 @@ public final class ModelFixtures {
                 null,
                 List.of(),
                 GroupState.NONE);
+    }
+
+    /** A reason from the rule set in force, whose finding holds. */
+    public static Because because(
+            RuleRef rule,
+            Severity severity,
+            String message,
+            Duration holdFor,
+            Duration quietFor,
+            List<Object> facts,
+            int omitted) {
+        return new Because(rule, severity, message, holdFor, quietFor, facts, omitted, null, null, null);
+    }
+
+    public static Silence silence(
+            String id,
+            List<LabelMatcher> matchers,
+            Instant startsAt,
+            Instant endsAt,
+            String createdBy,
+            String comment,
+            Instant updatedAt) {
+        return new Silence(id, matchers, startsAt, endsAt, createdBy, comment, updatedAt, List.of(), updatedAt, null);
+    }
+
+    /** Of which the kind says all. */
+    public static Transition transition(
+            String alertId,
+            long revision,
+            ChangeKind kind,
+            Instant at,
+            Cause cause,
+            String detail,
+            String by,
+            List<String> to) {
+        return new Transition(alertId, revision, kind, null, at, cause, detail, by, to, null);
     }
 }

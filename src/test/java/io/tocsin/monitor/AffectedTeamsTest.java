@@ -8,12 +8,14 @@ import io.tocsin.bus.LifeJson;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Tracking;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.monitor.responses.CommandResult;
 import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
@@ -230,7 +232,7 @@ class AffectedTeamsTest extends SchedulesFixture {
         switchFails("shop");
         String id = fixture.alert("switch").id();
         List<CommandResult> results = Stream.of("net", "stranger", "shop")
-                .map(by -> new Command.AcknowledgeForTeam(new Command.Acknowledge(id, by, "", null, null)))
+                .map(by -> new Command.AcknowledgeForTeam(PortFixtures.acknowledge(id, by, "", null, null)))
                 .map(command -> fixture.command(120, command.json()))
                 .toList();
         assertThat(results).map(CommandResult::code).containsExactly(Failure.CONFLICT, Failure.CONFLICT, 0);
@@ -334,7 +336,8 @@ class AffectedTeamsTest extends SchedulesFixture {
                 .filter(one -> one.alertType().equals("server"))
                 .map(Alert::id)
                 .toList();
-        causes.forEach(id -> fixture.command(60, new Command.Acknowledge(id, "bob", "", null, null).json()));
+        causes.forEach(id -> fixture.command(
+                60, PortFixtures.acknowledge(id, "bob", "", null, null).json()));
         put(2, "server", "n1", "test", 0);
         put(2, "server", "n2", "test", 0);
         Map<String, String> last = new HashMap<>();
@@ -409,7 +412,7 @@ class AffectedTeamsTest extends SchedulesFixture {
 
     @Test
     void silencedCauseNotifiesNobodyUntilTheSilenceEnds() {
-        Silence silence = new Silence(
+        Silence silence = ModelFixtures.silence(
                 "s",
                 List.of(LabelMatcher.equal("alertname", "switch")),
                 MonitorFixture.START,
@@ -434,7 +437,9 @@ class AffectedTeamsTest extends SchedulesFixture {
     void nextPersonOfAnAffectedTeamIsOneOfThatTeam() {
         switchFails("db");
         sent(1);
-        fixture.command(at(2), new Command.NextPerson(fixture.alert("switch").id(), "db").json());
+        fixture.command(
+                at(2),
+                PortFixtures.nextPerson(fixture.alert("switch").id(), "db").json());
         assertThat(sent(60)).containsExactly("2 boss ESCALATED switch", "10 ann-phone ESCALATED switch");
     }
 

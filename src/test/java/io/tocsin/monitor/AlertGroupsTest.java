@@ -8,6 +8,7 @@ import io.tocsin.model.Head;
 import io.tocsin.model.Incident;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Metric;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Silence;
@@ -269,7 +270,7 @@ class AlertGroupsTest extends SharedRulesFixture {
     }
 
     private void silence(double second, String node) {
-        Silence silence = new Silence(
+        Silence silence = ModelFixtures.silence(
                 "6f1c5c0e-0000-4000-8000-000000000001",
                 List.of(LabelMatcher.equal("node", node)),
                 MonitorFixture.at(second),
@@ -400,7 +401,8 @@ class AlertGroupsTest extends SharedRulesFixture {
                 LocalTime.of(2, 0),
                 ZoneOffset.UTC,
                 List.of(LabelMatcher.equal("cluster", "default")),
-                "");
+                "",
+                null);
         fixture.silence(second, SilenceIndex.of(List.of(), List.of(window)));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Silence;
@@ -237,7 +238,8 @@ class BothRoutesTest extends SchedulesFixture {
 
     private void silence(int minute, String by, int until) {
         List<LabelMatcher> both = List.of(LabelMatcher.parse("alertname=~switch|server"));
-        Silence silence = new Silence("s", both, instant(0), instant(until), by, "new cable", instant(minute));
+        Silence silence =
+                ModelFixtures.silence("s", both, instant(0), instant(until), by, "new cable", instant(minute));
         fixture.silence(at(minute), SilenceIndex.of(List.of(silence), List.of()));
     }
 
@@ -250,7 +252,7 @@ class BothRoutesTest extends SchedulesFixture {
         silence(10, "bob", 30);
         assertThat(fixture.notifications).hasSize(2).allSatisfy(one -> {
             assertThat(NotificationText.title(one)).matches("Silenced by bob until \\d\\d:30.*");
-            assertThat(NotificationText.lines(one)).contains("Note: new cable");
+            assertThat(NotificationText.lines(one, ZoneOffset.UTC)).contains("Note: new cable");
         });
         assertThat(due(11)).containsExactly("10 ann-pager ACKNOWLEDGED", "10 ann/sms ACKNOWLEDGED");
         assertThat(fixture.monitor().openAlerts()).noneMatch(Alert::acknowledged);

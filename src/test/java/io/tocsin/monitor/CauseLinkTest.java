@@ -11,7 +11,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.Head;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Metric;
-import io.tocsin.model.Silence;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.silence.SilenceIndex;
 import java.time.Duration;
 import java.util.List;
@@ -81,7 +81,8 @@ class CauseLinkTest extends SharedRulesFixture {
     @CsvSource({"cluster=default, false", "subject=n1, true"})
     void silencedCauseHidesItsConsequenceOnlyIfTheSilenceNamesItsSubject(String matcher, boolean hidden) {
         List<LabelMatcher> matchers = List.of(LabelMatcher.parse("alertname=import"), LabelMatcher.parse(matcher));
-        fixture.silence(0, SilenceIndex.of(List.of(new Silence("s", matchers, at(0), at(600), "ann", "", at(0)))));
+        fixture.silence(
+                0, SilenceIndex.of(List.of(ModelFixtures.silence("s", matchers, at(0), at(600), "ann", "", at(0)))));
         put(1, 1, 1);
         assertThat(fixture.alert("backlog").suppression() != null).isEqualTo(hidden);
     }

@@ -131,7 +131,7 @@ class ChangesTest {
 
     /** The line about changes in the latest message about an alert type; empty if it has none. */
     private String line(String type) {
-        return NotificationText.lines(lastAbout(type)).stream()
+        return NotificationText.lines(lastAbout(type), ZoneOffset.UTC).stream()
                 .filter(line -> line.startsWith("Before this"))
                 .findFirst()
                 .orElse("");

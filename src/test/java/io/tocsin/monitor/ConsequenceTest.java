@@ -9,6 +9,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Head;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Metric;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Silence;
@@ -86,7 +87,7 @@ class ConsequenceTest extends SharedRulesFixture {
     }
 
     private void silence(String type, double from, double to) {
-        Silence silence = new Silence(
+        Silence silence = ModelFixtures.silence(
                 "6f1c5c0e-0000-4000-8000-000000000001",
                 List.of(LabelMatcher.equal("alertname", type)),
                 MonitorFixture.at(from),

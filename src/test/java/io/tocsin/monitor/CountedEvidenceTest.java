@@ -13,6 +13,7 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
+import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -342,7 +343,7 @@ class CountedEvidenceTest {
                 life.because().stream().map(one -> one.counting(null)).toList();
         Transaction.Change change =
                 new Transaction.Change(new Life(life.alert(), life.tracking(), unnamed), List.of(), false);
-        monitor.store(new Transaction(
+        monitor.store(StoreFixtures.transaction(
                 "default",
                 monitor.monitor().epoch(),
                 MonitorFixture.at(second),

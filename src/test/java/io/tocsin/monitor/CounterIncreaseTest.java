@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.MetricSeries;
 import io.tocsin.collect.metrics.MetricType;
+import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
 import io.tocsin.evaluate.RuleSet;
@@ -33,7 +34,7 @@ class CounterIncreaseTest {
     private static RuleSet rules;
 
     private final MonitorFixture monitor = new MonitorFixture(rules);
-    private final MetricsMapper mapper = new MetricsMapper(MappingSettings.DEFAULT);
+    private final MetricsMapper mapper = MetricsFixtures.metricsMapper(MappingSettings.DEFAULT);
     private final Map<String, MetricSeries> series = new HashMap<>();
     private Duration ttl = Duration.ofMinutes(3);
 

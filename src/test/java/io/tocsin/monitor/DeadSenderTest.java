@@ -25,7 +25,7 @@ import io.tocsin.model.Telemetry;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.store.ClusterSnapshot;
-import io.tocsin.store.Transaction;
+import io.tocsin.store.StoreFixtures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -214,7 +214,7 @@ class DeadSenderTest extends SharedRulesFixture {
                         0,
                         one.check() == null ? Map.of() : Map.of("heartbeat", Map.of("monitoring_system", "true"))))
                 .toList();
-        fixture.store(new Transaction(
+        fixture.store(StoreFixtures.transaction(
                 "default",
                 stored.epoch(),
                 at(second),

@@ -9,6 +9,7 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Head;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Metric;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Reason;
@@ -121,7 +122,8 @@ class DeliveryHistoriesTest {
                     LocalTime.of(0, 5),
                     ZoneOffset.UTC,
                     List.of(LabelMatcher.equal("node", "n0")),
-                    ""));
+                    "",
+                    null));
         }
 
         void run() {
@@ -190,7 +192,7 @@ class DeliveryHistoriesTest {
         }
 
         private void silence(String node) {
-            Silence silence = new Silence(
+            Silence silence = ModelFixtures.silence(
                     "6f1c5c0e-0000-4000-8000-000000000001",
                     List.of(LabelMatcher.equal("node", node)),
                     MonitorFixture.at(second),

@@ -11,6 +11,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Silence;
@@ -24,6 +25,7 @@ import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.SilenceIndex;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -104,7 +106,7 @@ class EpisodesTest extends SchedulesFixture {
                         "No acknowledgment after 10 minutes (the problem comes and goes)");
         assertThat(fixture.notifications)
                 .filteredOn(one -> one.receiver().equals("boss"))
-                .flatMap(one -> NotificationText.lines(one))
+                .flatMap(one -> NotificationText.lines(one, ZoneOffset.UTC))
                 .first()
                 .isEqualTo("Failing again after 12 minutes");
         assertThat(fixture.alert("app").id()).endsWith("-2");
@@ -255,7 +257,7 @@ class EpisodesTest extends SchedulesFixture {
     void silenceEndsTheEscalationOfAFlappingAlert() {
         start(BOSS, "db-chat");
         rhythm("loose", CRITICAL, 0, 9, 1, 1.5);
-        Silence silence = new Silence(
+        Silence silence = ModelFixtures.silence(
                 "6f1c5c0e-0000-4000-8000-000000000001",
                 List.of(LabelMatcher.equal("node", "loose")),
                 MonitorFixture.at(9 * 60),

@@ -14,7 +14,6 @@ import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Silence;
 import io.tocsin.model.Telemetry;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.SilenceIndex;
@@ -128,7 +127,8 @@ class FlappingCauseTest extends SharedRulesFixture {
         } else if (cause.equals("silenced")) {
             List<LabelMatcher> matchers = List.of(LabelMatcher.parse("alertname=switch"));
             fixture.silence(
-                    second, SilenceIndex.of(List.of(new Silence("s", matchers, at(0), at(9000), "bob", "", at(0)))));
+                    second,
+                    SilenceIndex.of(List.of(ModelFixtures.silence("s", matchers, at(0), at(9000), "bob", "", at(0)))));
         }
         play(1100, this::brokenRaid);
         assertThat(fixture.alert("raid").suppression().text()).isEqualTo("consequence of switch sw");

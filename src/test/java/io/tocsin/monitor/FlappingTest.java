@@ -7,6 +7,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Severity;
@@ -188,7 +189,7 @@ class FlappingTest extends SharedRulesFixture {
     void silenceOfAnAlertThatFlapsEndsWithOneNotification() {
         flap(0, 320);
         int before = sent().size();
-        Silence silence = new Silence(
+        Silence silence = ModelFixtures.silence(
                 "6f1c5c0e-0000-4000-8000-000000000001",
                 List.of(LabelMatcher.parse("node=n1")),
                 MonitorFixture.at(320),

@@ -8,6 +8,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.monitor.responses.CommandResult;
 import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
@@ -39,7 +40,7 @@ class HandingBackTest extends SchedulesFixture {
     }
 
     private Command lasting(Duration duration) {
-        return new Command.Acknowledge(id, "bob", "", null, null).lasting(duration);
+        return PortFixtures.acknowledge(id, "bob", "", null, null).lasting(duration);
     }
 
     @Test
@@ -103,7 +104,7 @@ class HandingBackTest extends SchedulesFixture {
 
     @Test
     void withoutANameTheNextLevelOfTheRulesIsReached() {
-        run(10, new Command.NextPerson(id, "ann"));
+        run(10, PortFixtures.nextPerson(id, "ann"));
         assertThat(sent(10)).containsExactly("10 db ESCALATED disk", "10 oncall ESCALATED disk");
     }
 
@@ -159,7 +160,7 @@ class HandingBackTest extends SchedulesFixture {
         put(2, "fan", "solo-1", "solo", CRITICAL);
         Alert before = ack(3, "fan", "ann", null, null).alert();
         sent(3);
-        assertThat(run(4, new Command.NextPerson(before.id(), "ann")).reason()).contains("no one else");
+        assertThat(run(4, PortFixtures.nextPerson(before.id(), "ann")).reason()).contains("no one else");
         assertThat(run(4, new Command.NextPerson(before.id(), "ann", "bbo")).reason())
                 .contains("no rota or person bbo");
         assertThat(sent(60)).isEmpty();

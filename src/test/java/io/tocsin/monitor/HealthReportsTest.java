@@ -11,6 +11,7 @@ import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Origin;
 import io.tocsin.model.QuorumStatus;
 import io.tocsin.model.Rules;
@@ -195,8 +196,8 @@ class HealthReportsTest extends SharedRulesFixture {
         Life life = fixture.life(fixture.alert(QUORUM).id());
         Because reason = life.because().get(0);
         List<Object> derived = List.of(Rules.clusterHealth(3, List.of("n2", "n3"), List.of()));
-        Because former =
-                new Because(reason.rule(), reason.severity(), "lost", reason.holdFor(), reason.quietFor(), derived, 0);
+        Because former = ModelFixtures.because(
+                reason.rule(), reason.severity(), "lost", reason.holdFor(), reason.quietFor(), derived, 0);
         ClusterSnapshot stored = fixture.stored();
         ClusterSnapshot earlier = new ClusterSnapshot(
                 stored.epoch(),

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.bus.LifeJson;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Silence;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.plan.RemovedReceiver;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.Transaction;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -55,7 +57,7 @@ class LastWordsTest extends SchedulesFixture {
 
     private void silence(int from, int until) {
         Instant start = MonitorFixture.at(from * 60);
-        Silence silence = new Silence(
+        Silence silence = ModelFixtures.silence(
                 "work",
                 List.of(LabelMatcher.parse("alertname=app")),
                 start,
@@ -77,7 +79,7 @@ class LastWordsTest extends SchedulesFixture {
             changes.add(new Transaction.Change(
                     new Life(life.alert(), json.tracking(tracking.encode()), life.because()), List.of(), false));
         }
-        fixture.store(new Transaction(
+        fixture.store(StoreFixtures.transaction(
                 "default",
                 fixture.monitor().epoch(),
                 MonitorFixture.at(second),

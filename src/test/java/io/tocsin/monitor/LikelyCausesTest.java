@@ -12,12 +12,13 @@ import io.tocsin.model.Head;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
-import io.tocsin.model.Silence;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Transition;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.Transaction;
 import java.time.Duration;
 import java.util.List;
@@ -111,8 +112,8 @@ class LikelyCausesTest extends SharedRulesFixture {
         failChain();
         fixture.silence(
                 5,
-                SilenceIndex.of(List.of(
-                        new Silence("s", List.of(LabelMatcher.parse("node=db-1")), at(5), at(600), "ann", "", at(5)))));
+                SilenceIndex.of(List.of(ModelFixtures.silence(
+                        "s", List.of(LabelMatcher.parse("node=db-1")), at(5), at(600), "ann", "", at(5)))));
         assertThat(ledBy("web")).isNull();
         assertThat(ledBy("site")).isEqualTo("web");
     }
@@ -303,7 +304,7 @@ class LikelyCausesTest extends SharedRulesFixture {
                 site.alert().in(null).suppressed(guess),
                 site.tracking().withReceivers(Set.of(), Set.of(), Map.of()).with(GroupState.NONE),
                 site.because());
-        fixture.store(new Transaction(
+        fixture.store(StoreFixtures.transaction(
                 "default",
                 fixture.monitor().epoch(),
                 at(3),

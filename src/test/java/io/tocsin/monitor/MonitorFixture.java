@@ -17,6 +17,7 @@ import io.tocsin.model.Transition;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.CommandReader;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.monitor.recovery.RecoveryAction;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.monitor.responses.CommandResult;
@@ -235,7 +236,7 @@ public final class MonitorFixture implements AutoCloseable {
     CommandResult acknowledge(double second, String id, String duration) {
         Duration expiresAfter = duration == null ? null : Text.duration(duration);
         CommandResult result =
-                monitor.execute(new Command.Acknowledge(id, "ann", "on it", expiresAfter, null), at(second));
+                monitor.execute(PortFixtures.acknowledge(id, "ann", "on it", expiresAfter, null), at(second));
         commitStep();
         return result;
     }

@@ -10,6 +10,7 @@ import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Silence;
 import io.tocsin.model.SystemState;
@@ -184,7 +185,7 @@ class NodeResolverTest extends SharedRulesFixture {
     @Test
     void silenceForAnotherNameGoesOnMatching() {
         report("web-1");
-        Silence silence = new Silence(
+        Silence silence = ModelFixtures.silence(
                 "s1",
                 List.of(LabelMatcher.parse("node=~\".*example.org\"")),
                 MonitorFixture.at(0),

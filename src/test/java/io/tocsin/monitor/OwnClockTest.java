@@ -11,6 +11,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Silence;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.silence.SilenceIndex;
@@ -185,7 +186,7 @@ class OwnClockTest extends SharedRulesFixture {
 
     @Test
     void silencesFollowTheJump() {
-        Silence silence = new Silence(
+        Silence silence = ModelFixtures.silence(
                 "s1",
                 List.of(LabelMatcher.parse("node=n1")),
                 MonitorFixture.at(HOUR),

@@ -10,7 +10,7 @@ import io.tocsin.model.Head;
 import io.tocsin.model.Incident;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Metric;
-import io.tocsin.model.Silence;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Transition;
 import io.tocsin.silence.SilenceIndex;
@@ -138,8 +138,8 @@ class PageGuardTest {
         open(DEFAULT_TITLE);
         fixture.silence(
                 5,
-                SilenceIndex.of(List.of(
-                        new Silence("s", List.of(LabelMatcher.parse("node=n2")), at(5), at(7200), "ann", "", at(5)))));
+                SilenceIndex.of(List.of(ModelFixtures.silence(
+                        "s", List.of(LabelMatcher.parse("node=n2")), at(5), at(7200), "ann", "", at(5)))));
         send(10, "raid", "n1", 1);
         send(10, "raid", "n2", 1);
         send(10, "fan", "n3", 1);

@@ -9,6 +9,7 @@ import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Origin;
 import io.tocsin.model.QuorumStatus;
@@ -181,7 +182,7 @@ class RecoveryPlannerTest extends SharedRulesFixture {
         fixture.acknowledge(15, alert().id(), "2m");
         high(20, 130);
         assertThat(begun()).isEmpty();
-        Silence silence = new Silence(
+        Silence silence = ModelFixtures.silence(
                 "6f1c5c0e-0000-4000-8000-000000000001",
                 List.of(LabelMatcher.equal("node", "n1")),
                 MonitorFixture.at(131),

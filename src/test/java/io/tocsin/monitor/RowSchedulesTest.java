@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.LifeJson;
 import io.tocsin.model.Life;
-import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
+import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.Transaction;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -154,7 +155,8 @@ class RowSchedulesTest extends SchedulesFixture {
         start(HEAD + "team=db,,chat,chat after 10m,yes\nteam=db,,ann,bob after 20m; boss after 30m,\n", "chat");
         put(0, "app", "n1", "db", CRITICAL);
         sent(1);
-        fixture.command(at(2), new Command.NextPerson(fixture.alert("app").id(), "ann").json());
+        fixture.command(
+                at(2), PortFixtures.nextPerson(fixture.alert("app").id(), "ann").json());
         assertThat(sent(60))
                 .containsExactly("2 bob-phone ESCALATED app", "10 chat ESCALATED app", "12 boss ESCALATED app");
     }
@@ -178,7 +180,7 @@ class RowSchedulesTest extends SchedulesFixture {
         JsonObject tracking = new JsonObject(json.tracking(life.tracking()));
         assertThat(tracking.remove("schedule")).isNotNull();
         Life stored = new Life(life.alert(), json.tracking(tracking.encode()), life.because());
-        fixture.store(new Transaction(
+        fixture.store(StoreFixtures.transaction(
                 "default",
                 fixture.monitor().epoch(),
                 MonitorFixture.at(600),

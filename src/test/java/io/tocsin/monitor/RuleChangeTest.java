@@ -362,12 +362,13 @@ class RuleChangeTest {
     void problemOfAMemberOutlastsARestartWhileTheMemberRepeatsIt() {
         String subject = "n1/accounts";
         fixture.monitor()
-                .execute(new Command.MemberProblem(null, subject, "line 3 has mistakes"), MonitorFixture.at(10));
+                .execute(new Command.MemberProblem(null, subject, "line 3 has mistakes", false), MonitorFixture.at(10));
         fixture.advance(90);
         fixture.restart(100);
         fixture.advance(140);
         fixture.monitor()
-                .execute(new Command.MemberProblem(null, subject, "line 3 has mistakes"), MonitorFixture.at(150));
+                .execute(
+                        new Command.MemberProblem(null, subject, "line 3 has mistakes", false), MonitorFixture.at(150));
         fixture.advance(150, 400, 10);
         assertThat(fixture.notified("member_problem")).containsExactly("log FIRED");
 
@@ -383,8 +384,10 @@ class RuleChangeTest {
     @Test
     void problemOfAMemberEndsAsBackToNormal() {
         fixture.monitor()
-                .execute(new Command.MemberProblem(null, "m1/accounts", "line 3 has mistakes"), MonitorFixture.at(10));
-        fixture.monitor().execute(new Command.MemberProblem(null, "m1/accounts", null), MonitorFixture.at(20));
+                .execute(
+                        new Command.MemberProblem(null, "m1/accounts", "line 3 has mistakes", false),
+                        MonitorFixture.at(10));
+        fixture.monitor().execute(new Command.MemberProblem(null, "m1/accounts", null, false), MonitorFixture.at(20));
         fixture.advance(20);
 
         assertThat(fixture.resolved())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.ExpositionText;
+import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
 import io.tocsin.evaluate.RuleSet;
@@ -31,6 +32,7 @@ import io.tocsin.model.Timing;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.responses.CommandResult;
+import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -787,7 +789,7 @@ class SeriesIdentityTest extends SharedRulesFixture {
 
     @Test
     void latencyAlertOfAHistogramEndsFiveMinutesAfterTheLastCall() {
-        MetricsMapper mapper = new MetricsMapper(MappingSettings.DEFAULT);
+        MetricsMapper mapper = MetricsFixtures.metricsMapper(MappingSettings.DEFAULT);
         ExpositionText target = new ExpositionText(mapper, Map.of("job", "shop", "instance", "web-1:8080"));
         for (int second = 0; second <= 450; second += 30) {
             int calls = second < 30 ? 0 : second < 150 ? 100 : 101;
@@ -862,7 +864,7 @@ class SeriesIdentityTest extends SharedRulesFixture {
     private void storeAsBefore(String type) {
         AlertKey former = new AlertKey("default", type, "n1/write");
         var life = fixture.life(fixture.alert(type).id());
-        fixture.store(new Transaction(
+        fixture.store(StoreFixtures.transaction(
                 "default",
                 fixture.monitor().epoch(),
                 MonitorFixture.at(1),

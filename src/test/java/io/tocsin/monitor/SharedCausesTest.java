@@ -7,6 +7,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.monitor.responses.CommandResult;
 import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Contact;
@@ -127,7 +128,7 @@ class SharedCausesTest extends SchedulesFixture {
     void teamChangesItsDurationAndTheExpiryResumesIt() {
         bothAcknowledge(2);
         Command.Acknowledge again =
-                new Command.Acknowledge(fixture.alert("switch").id(), "bob", "", null, null);
+                PortFixtures.acknowledge(fixture.alert("switch").id(), "bob", "", null, null);
         fixture.command(at(10), again.lasting(Duration.ofMinutes(30)).json());
         assertThat(sent(39)).isEmpty();
         assertThat(sent(45))
@@ -141,7 +142,7 @@ class SharedCausesTest extends SchedulesFixture {
         String id = ack(3, "switch", "stranger", null, null).alert().id();
         fixture.command(
                 at(10),
-                new Command.Acknowledge(id, "bob", "", null, null)
+                PortFixtures.acknowledge(id, "bob", "", null, null)
                         .lasting(Duration.ofMinutes(30))
                         .json());
         assertThat(sent(40)).contains("40 bob-phone ACK_EXPIRED switch");

@@ -8,6 +8,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Silence;
 import io.tocsin.monitor.port.Command;
@@ -55,7 +56,7 @@ class SuppressionTest extends SharedRulesFixture {
     }
 
     private static Silence silence(double from, double to, String... matchers) {
-        return new Silence(
+        return ModelFixtures.silence(
                 "6f1c5c0e-0000-4000-8000-000000000001",
                 List.of(matchers).stream().map(LabelMatcher::parse).toList(),
                 MonitorFixture.at(from),
@@ -248,7 +249,8 @@ class SuppressionTest extends SharedRulesFixture {
                 LocalTime.parse(to),
                 ZoneOffset.UTC,
                 List.of(LabelMatcher.equal("node", "n1")),
-                "");
+                "",
+                null);
     }
 
     /** What is to be sent, each with the second at which it is due. */

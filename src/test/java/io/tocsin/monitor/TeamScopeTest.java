@@ -11,6 +11,7 @@ import io.tocsin.model.Silence;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.monitor.responses.CommandResult;
 import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.OnCallFixtures;
@@ -60,7 +61,7 @@ class TeamScopeTest extends SchedulesFixture {
     }
 
     private static Command.Acknowledge ack(String id) {
-        return new Command.Acknowledge(id, "eve", "", null, null);
+        return PortFixtures.acknowledge(id, "eve", "", null, null);
     }
 
     @Test
@@ -71,7 +72,7 @@ class TeamScopeTest extends SchedulesFixture {
         assertThat(as("shop", 2, new Command.Withdraw(id, "eve", null)).code()).isEqualTo(Failure.CONFLICT);
         assertThat(as("net", 2, new Command.Withdraw(id, "eve", null)).reason())
                 .endsWith("and the acknowledgement for db does not");
-        assertThat(as("shop", 3, new Command.NextPerson(id, "eve")).reason()).isNull();
+        assertThat(as("shop", 3, PortFixtures.nextPerson(id, "eve")).reason()).isNull();
         assertThat(as("db", 20, new Command.Withdraw(id, "eve", null)).reason()).isNull();
         assertThat(sent(30))
                 .containsExactly(
@@ -88,7 +89,7 @@ class TeamScopeTest extends SchedulesFixture {
         assertThat(as("net", 2, ack(id)).alert().state()).isEqualTo(AlertState.ACKNOWLEDGED);
         assertThat(Stream.of(
                         new Command.Withdraw(id, "eve", null),
-                        new Command.NextPerson(id, "eve"),
+                        PortFixtures.nextPerson(id, "eve"),
                         ack(id).lasting(Duration.ofMinutes(1)),
                         new Command.Resolve(id, "eve", null),
                         new Command.HandsOff(id, "eve", null)))
@@ -111,7 +112,7 @@ class TeamScopeTest extends SchedulesFixture {
         put(0, "server", "db-1", "db", CRITICAL);
         put(1, "switch", "sw1", "net", CRITICAL);
         AccountScope scope = AccountScope.of("ann", List.of(List.of(LabelMatcher.equal("team", "db"))));
-        Command ack = new Command.Acknowledge(fixture.alert("server").id(), "ann", "", null, null);
+        Command ack = PortFixtures.acknowledge(fixture.alert("server").id(), "ann", "", null, null);
         fixture.command(at(2), Command.Limited.to(scope, ack).json());
 
         assertThat(fixture.alert("server").state()).isEqualTo(AlertState.ACKNOWLEDGED);
@@ -175,7 +176,7 @@ class TeamScopeTest extends SchedulesFixture {
                 "net",
                 "shop",
                 "db");
-        Command ack = new Command.Acknowledge(switchFails("shop"), "ann", "", null, null);
+        Command ack = PortFixtures.acknowledge(switchFails("shop"), "ann", "", null, null);
         AccountScope scope = AccountScope.of("ann", List.of(List.of(LabelMatcher.equal("team", "shop"))));
         Command limited =
                 byMatchers ? Command.Limited.to(scope, ack) : new Command.Limited(ack, AccountScope.ALL, "shop");
@@ -213,7 +214,9 @@ class TeamScopeTest extends SchedulesFixture {
                 "eve",
                 "new firmware",
                 MonitorFixture.at(second),
-                own);
+                own,
+                MonitorFixture.at(second),
+                null);
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.tocsin.model.CheckResult;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Silence;
@@ -133,7 +134,7 @@ abstract class TeamsFixture extends SharedRulesFixture {
 
     /** Adds a silence that begins now. */
     void silence(int seconds, String... matchers) {
-        silences.add(new Silence(
+        silences.add(ModelFixtures.silence(
                 "silence-" + silences.size(),
                 Stream.of(matchers).map(LabelMatcher::parse).toList(),
                 at(second),

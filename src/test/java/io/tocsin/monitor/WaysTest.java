@@ -10,6 +10,7 @@ import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.WayKind;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Layer;
@@ -245,7 +246,7 @@ class WaysTest extends SharedRulesFixture {
         fixture.configure(people(CHAIN, null, "push"), 0);
         memory(0, "n1", CRITICAL);
         planned();
-        assertThat(fixture.command(310, new Command.NextPerson(id(), "ann").json())
+        assertThat(fixture.command(310, PortFixtures.nextPerson(id(), "ann").json())
                         .reason())
                 .isNull();
         assertThat(fixture.notifications)
@@ -268,7 +269,7 @@ class WaysTest extends SharedRulesFixture {
     void requestForTheNextPersonIsRefusedIfThereIsNone() {
         fixture.configure(people(CHAIN, null, null), 0);
         memory(0, "n1", CRITICAL);
-        assertThat(fixture.command(310, new Command.NextPerson(id(), "ann").json())
+        assertThat(fixture.command(310, PortFixtures.nextPerson(id(), "ann").json())
                         .reason())
                 .isEqualTo("there is no one else to escalate to");
     }

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -316,7 +317,7 @@ class WebhookAlertsTest {
 
         fixture.advance(DAY + 5 * 3600);
         assertThat(NotificationText.title(last())).startsWith("Closed unconfirmed after ");
-        assertThat(NotificationText.lines(last()))
+        assertThat(NotificationText.lines(last(), ZoneOffset.UTC))
                 .contains("No end has come within 4h, and nothing has confirmed a repair");
     }
 

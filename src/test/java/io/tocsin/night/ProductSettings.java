@@ -5,6 +5,7 @@ import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.Head;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.Topology;
@@ -114,7 +115,7 @@ final class ProductSettings {
     void add(Event.Silence silence) {
         Instant from = Span.instant(silence.span().from());
         Instant until = Span.instant(silence.span().until());
-        silences.add(new Silence(
+        silences.add(ModelFixtures.silence(
                 "silence " + (silences.size() + 1), parsed(silence.matchers()), from, until, "somebody", "", from));
     }
 

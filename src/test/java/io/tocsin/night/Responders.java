@@ -6,6 +6,7 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.night.Transcript.Acknowledgement;
 import io.tocsin.night.Transcript.History;
@@ -73,7 +74,7 @@ final class Responders {
         List<History> episode = episodes.of(call.alert());
         History last = episode.get(episode.size() - 1);
         String person = Installation.person(call.receiver());
-        Command command = new Command.Acknowledge(call.alert().first.id(), person, "", null, null);
+        Command command = PortFixtures.acknowledge(call.alert().first.id(), person, "", null, null);
         isAccepted(command, "ack", last.fields().put("by", person), at);
         if (last.isOpen(at)) {
             transcript.acknowledgements.add(new Acknowledgement(new Span(at, Span.NEVER), last, call.receiver()));
@@ -113,7 +114,7 @@ final class Responders {
 
     private void acknowledge(History alert, String receiver, int seconds, boolean setsDuration, int at) {
         String person = Installation.person(receiver);
-        Command.Acknowledge command = new Command.Acknowledge(alert.first.id(), person, "", null, null);
+        Command.Acknowledge command = PortFixtures.acknowledge(alert.first.id(), person, "", null, null);
         JsonObject written = alert.fields().put("by", person);
         if (setsDuration) {
             command = command.lasting(seconds == 0 ? null : Duration.ofSeconds(seconds));
@@ -225,7 +226,7 @@ final class Responders {
                 String team = installation.node(alert.first.namedNodes().get(0)).team();
                 AccountScope account = AccountScope.of(person, List.of(List.of(LabelMatcher.equal("team", team))));
                 Command ack =
-                        Command.Limited.to(account, new Command.Acknowledge(alert.first.id(), person, "", null, null));
+                        Command.Limited.to(account, PortFixtures.acknowledge(alert.first.id(), person, "", null, null));
                 if (isAccepted(ack, "ack", written.put("matchers", "team=" + team), at)) {
                     transcript.acknowledgements.add(new Acknowledgement(
                             new Span(at, Span.NEVER),

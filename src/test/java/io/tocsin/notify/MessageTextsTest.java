@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
@@ -164,7 +164,7 @@ class MessageTextsTest {
     void messageIsAsWritten(String receiver, Vertx vertx) throws IOException {
         Receiver made = TestReceivers.of(
                 settings(receiver),
-                ReceiverServices.of(new Connector(vertx), () -> AT)
+                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> AT)
                         .answeredAt(one -> one.alert().open() ? Optional.of("/answer/x") : Optional.empty()));
         StringBuilder texts = new StringBuilder();
         cases().forEach((name, notification) -> texts.append("=== ")
@@ -204,7 +204,8 @@ class MessageTextsTest {
     @ParameterizedTest
     @CsvSource({"ntfy, Priority: 5, Priority: 2", "gotify, '\"priority\": 8', '\"priority\": 2'"})
     void alertForWhichAnotherHasRungHasALowPriority(String receiver, String high, String low, Vertx vertx) {
-        Receiver made = TestReceivers.of(settings(receiver), ReceiverServices.of(new Connector(vertx), () -> AT));
+        Receiver made =
+                TestReceivers.of(settings(receiver), ReceiverServices.of(ConnectFixtures.connector(vertx), () -> AT));
         assertThat(made.preview(likelyConsequence())).contains(high);
         assertThat(made.preview(likelyConsequence().because(Reason.CONSEQUENCES)))
                 .contains(low);
@@ -271,6 +272,6 @@ class MessageTextsTest {
         List<ReceiverSettings> receivers = ConfigLoader.load(file, Map.of(), Map.of(), Overrides.NONE)
                 .settings()
                 .receivers();
-        return TestReceivers.of(receivers.get(1), ReceiverServices.of(new Connector(vertx), () -> AT));
+        return TestReceivers.of(receivers.get(1), ReceiverServices.of(ConnectFixtures.connector(vertx), () -> AT));
     }
 }

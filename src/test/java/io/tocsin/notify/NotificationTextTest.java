@@ -62,7 +62,7 @@ class NotificationTextTest {
 
     /** The title and the lines, without the last one, which says since when. */
     private static String shown(Notification one) {
-        List<String> lines = NotificationText.lines(one);
+        List<String> lines = NotificationText.lines(one, ZoneOffset.UTC);
         String text = String.join("\n", lines.subList(0, lines.size() - 1));
         return (NotificationText.title(one) + "\n" + text).strip().replace(HOST, "HOST");
     }
@@ -360,7 +360,8 @@ class NotificationTextTest {
                 .alert()
                 .in(new Incident("1", List.of("disk_usage n1//var"), 0));
 
-        assertThat(NotificationText.lines(notification(disk, ChangeKind.RAISED, null, "from warning to critical")))
+        assertThat(NotificationText.lines(
+                        notification(disk, ChangeKind.RAISED, null, "from warning to critical"), ZoneOffset.UTC))
                 .containsExactly("Open since 13:30 UTC");
     }
 

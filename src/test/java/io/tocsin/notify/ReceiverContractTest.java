@@ -2,7 +2,7 @@ package io.tocsin.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.ChatContract;
 import io.tocsin.fake.FakeChat;
 import io.tocsin.fake.Fault;
@@ -81,7 +81,7 @@ class ReceiverContractTest {
         Receiver receiver = kind.apply(
                 url,
                 NotifyFixtures.receiverServices(
-                        new Connector(vertx),
+                        ConnectFixtures.connector(vertx),
                         () -> SampleNotifications.T0,
                         fence,
                         alertId -> CompletableFuture.completedStage(List.of())));
@@ -116,7 +116,8 @@ class ReceiverContractTest {
     @MethodSource("builtIn")
     void changeBeforeTheAlertIsNamed(Kind kind, Vertx vertx) {
         Receiver receiver = kind.apply(
-                "http://127.0.0.1:1/", ReceiverServices.of(new Connector(vertx), () -> SampleNotifications.T0));
+                "http://127.0.0.1:1/",
+                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> SampleNotifications.T0));
 
         assertThat(receiver.preview(SampleNotifications.afterChange("n1", "deployed shop 1.4")))
                 .contains("deployed shop 1.4 at 13:27 UTC");
@@ -127,7 +128,8 @@ class ReceiverContractTest {
     @MethodSource("receivers")
     void alertsThatBeganAndEndedDuringMaintenanceAreNotified(Kind kind, Vertx vertx) {
         Receiver receiver = kind.apply(
-                "http://127.0.0.1:1/", ReceiverServices.of(new Connector(vertx), () -> SampleNotifications.T0));
+                "http://127.0.0.1:1/",
+                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> SampleNotifications.T0));
         Notification over = SampleNotifications.notification("r", "n1", 1, ChangeKind.RESOLVED);
         assertThat(receiver.skips(over)).as("nobody knows the alert").isPresent();
         Suppression maintenance = new Suppression(

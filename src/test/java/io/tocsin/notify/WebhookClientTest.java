@@ -3,6 +3,7 @@ package io.tocsin.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.fake.FakePagerDuty;
@@ -50,7 +51,7 @@ class WebhookClientTest {
 
     private static WebhookClient client(Vertx vertx, FakePagerDuty server, FencingCheck lease, Duration whole) {
         return new WebhookClient(
-                new Connector(vertx),
+                ConnectFixtures.connector(vertx),
                 Endpoint.open("receivers.pd.url", server.url()),
                 () -> SampleNotifications.T0,
                 lease,
@@ -145,7 +146,7 @@ class WebhookClientTest {
                 .listen(0, "127.0.0.1")
                 .await(60, TimeUnit.SECONDS);
         WebhookClient client = new WebhookClient(
-                new Connector(vertx),
+                ConnectFixtures.connector(vertx),
                 Endpoint.open("receivers.pd.url", "http://localhost:" + server.actualPort() + "/"),
                 () -> SampleNotifications.T0);
         Context context = vertx.getOrCreateContext();

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.model.Secret;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -68,7 +68,11 @@ class RecoveryVerticleTest {
 
     private String deploy(RecoverySettings... settings) {
         return vertx.deployVerticle(new RecoveryVerticle(
-                        List.of(settings), new Connector(vertx), now::get, new SimpleMeterRegistry(), report -> {
+                        List.of(settings),
+                        ConnectFixtures.connector(vertx),
+                        now::get,
+                        new SimpleMeterRegistry(),
+                        report -> {
                             reports.add(report.json());
                             return Future.succeededFuture();
                         }))

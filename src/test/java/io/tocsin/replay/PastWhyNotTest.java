@@ -14,6 +14,7 @@ import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Metric;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Silence;
@@ -23,6 +24,7 @@ import io.tocsin.model.Topology;
 import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.lane.RecordedCluster;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.monitor.query.WhyNotService;
 import io.tocsin.record.RecordingFolder;
 import io.tocsin.record.RecordingSettings;
@@ -264,13 +266,13 @@ class PastWhyNotTest {
         int choice = firing.isEmpty() ? 0 : random.nextInt(3);
         if (choice == 0) {
             List<LabelMatcher> node = List.of(LabelMatcher.equal("node", NODES.get(random.nextInt(NODES.size()))));
-            Silence silence = new Silence("s" + now, node, now, now.plusSeconds(700), "ann", "work", now);
+            Silence silence = ModelFixtures.silence("s" + now, node, now, now.plusSeconds(700), "ann", "work", now);
             cluster.reconfigure(monitor -> monitor.silence(SilenceIndex.of(List.of(silence)), now), now);
         } else {
             String id = firing.get(random.nextInt(firing.size())).id();
             cluster.execute(
                     choice == 1
-                            ? new Command.Acknowledge(id, "ann", "on it", null, null)
+                            ? PortFixtures.acknowledge(id, "ann", "on it", null, null)
                             : new Command.Resolve(id, "ann", null),
                     now);
         }

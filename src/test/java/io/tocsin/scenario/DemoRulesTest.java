@@ -10,7 +10,7 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Topology;
-import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.oncall.Recipients;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -168,7 +168,7 @@ class DemoRulesTest {
                         .map(one -> ScenarioMessage.of(new JsonObject(one.toString()), ScenarioSimulator.BEGIN))
                         .toList()));
                 if (i == DemoStory.ACKNOWLEDGE) {
-                    simulator.execute("demo", new Command.Acknowledge(failure(changes), "dana", "on it", null, null));
+                    simulator.execute("demo", PortFixtures.acknowledge(failure(changes), "dana", "on it", null, null));
                 }
             }
             simulator.advance(pace.multipliedBy(DemoStory.STEPS).plus(afterwards));

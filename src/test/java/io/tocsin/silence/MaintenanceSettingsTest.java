@@ -22,7 +22,8 @@ class MaintenanceSettingsTest {
                 LocalTime.parse(to),
                 ZoneId.of("Europe/Vienna"),
                 List.of(LabelMatcher.equal("node", "n1")),
-                "");
+                "",
+                null);
     }
 
     /** Clocks change from 02:00 to 03:00 on 29 March 2026, and back from 03:00 to 02:00 on 25 October. */

@@ -8,6 +8,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Suppression;
 import java.time.Instant;
@@ -31,7 +32,7 @@ class SilenceIndexTest {
             .alert();
 
     private static Silence silence(String id, long begins, long ends, String... matchers) {
-        return new Silence(
+        return ModelFixtures.silence(
                 id,
                 List.of(matchers).stream().map(LabelMatcher::parse).toList(),
                 NOW.plusSeconds(begins),

@@ -21,7 +21,7 @@ class DataFolderTest {
 
     private SqlStore open(String url, String data) {
         return SqlStore.open(
-                new StoreSettings(url, folder.resolve(data)),
+                StoreFixtures.storeSettings(url, folder.resolve(data)),
                 new SimpleMeterRegistry(),
                 Clock.fixed(Instant.parse("2026-01-01T00:00:00Z"), ZoneOffset.UTC));
     }

@@ -87,7 +87,7 @@ class OldCountersTest {
         try (Store store = backing.open(data)) {
             long epoch = store.claim("main").epoch();
             done(store.commit(SampleTransactions.of("main", epoch, change(first))));
-            done(store.commit(new Transaction(
+            done(store.commit(StoreFixtures.transaction(
                     "main", epoch, T0, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 5)));
             done(store.commit(SampleTransactions.of("main", epoch, change(second))));
 

@@ -15,6 +15,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Takeover;
@@ -320,7 +321,7 @@ class PostgresTest {
         try (SqlStore store = open(PostgresServer.database())) {
             long epoch = store.claim("main").epoch();
             Life odd = life("main", "n\0\ud8001", 1, 1, AlertState.FIRING);
-            Transition transition = new Transition(
+            Transition transition = ModelFixtures.transition(
                     odd.alert().id(),
                     1,
                     ChangeKind.FIRED,
@@ -648,7 +649,7 @@ class PostgresTest {
             for (int limit = 1; limit <= 30; limit++) {
                 List<CompletableFuture<Boolean>> added = new ArrayList<>();
                 for (SqlStore member : List.of(one, other)) {
-                    Silence silence = new Silence(
+                    Silence silence = ModelFixtures.silence(
                             limit + "-" + added.size(),
                             List.of(LabelMatcher.equal("node", "n1")),
                             T0,

@@ -9,7 +9,7 @@ import io.tocsin.collect.probe.ProbeSettings;
 import io.tocsin.collect.probe.StartTls;
 import io.tocsin.collect.probe.TcpProbeKind;
 import io.tocsin.connect.ClientTlsSettings;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.store.PostgresSettings.Tls;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -143,7 +143,7 @@ class PostgresTlsTest {
         var target = new ProbeSettings.Tcp(host, port, new ClientTlsSettings(ca, null, null, null), StartTls.POSTGRES);
         Vertx vertx = Vertx.vertx();
         try {
-            return TcpProbeKind.tryOnce(target, Duration.ofSeconds(60), new Connector(vertx))
+            return TcpProbeKind.tryOnce(target, Duration.ofSeconds(60), ConnectFixtures.connector(vertx))
                     .await(60, TimeUnit.SECONDS);
         } finally {
             vertx.close().await();

@@ -16,6 +16,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Silence;
@@ -229,8 +230,9 @@ class RewindsTest {
     void silencesAndCheckInsAreNeverReadInTheirOldState() throws IOException {
         SqlStore gone = member("gone");
         SqlStore left = member("left");
-        Silence ended = new Silence("ended", List.of(LabelMatcher.parse("node=n1")), T0, at(60), "ann", "disks", T0);
-        Silence added = new Silence("added", ended.matchers(), T0, at(60), "ann", "disks", T0);
+        Silence ended =
+                ModelFixtures.silence("ended", List.of(LabelMatcher.parse("node=n1")), T0, at(60), "ann", "disks", T0);
+        Silence added = ModelFixtures.silence("added", ended.matchers(), T0, at(60), "ann", "disks", T0);
         done(gone.silences().save(ended));
         beginLag();
         done(gone.silences().save(added));
@@ -258,7 +260,8 @@ class RewindsTest {
         for (String node : List.of("n1", "n2", "n3")) {
             done(store.commit(paging(epoch, life("main", node, 1, 1, AlertState.FIRING))));
         }
-        Silence silence = new Silence("s", List.of(LabelMatcher.parse("node=n9")), T0, at(60), "ann", "disks", T0);
+        Silence silence =
+                ModelFixtures.silence("s", List.of(LabelMatcher.parse("node=n9")), T0, at(60), "ann", "disks", T0);
         done(store.silences().save(silence));
         PostgresServer.execute("ALTER TABLE alert ADD CHECK (subject <> 'n2') NOT VALID", database);
 

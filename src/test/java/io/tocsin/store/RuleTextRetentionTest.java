@@ -8,6 +8,7 @@ import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
@@ -38,7 +39,7 @@ class RuleTextRetentionTest {
     private Store at(int day) {
         SqliteTemplate.copyTo(data);
         return SqlStore.open(
-                new StoreSettings("sqlite:" + data.resolve("tocsin.db"), data),
+                StoreFixtures.storeSettings("sqlite:" + data.resolve("tocsin.db"), data),
                 new SimpleMeterRegistry(),
                 Clock.fixed(day(day), ZoneOffset.UTC));
     }
@@ -52,7 +53,7 @@ class RuleTextRetentionTest {
         try (Store store = at(95)) {
             store.saveRules("bbbbbbbbbbbb", List.of(RULE), Map.of());
             long epoch = store.claim("main").epoch();
-            store.commit(new Transaction(
+            store.commit(StoreFixtures.transaction(
                             "main",
                             epoch,
                             day(95),
@@ -77,7 +78,7 @@ class RuleTextRetentionTest {
 
     private static Life over() {
         AlertKey key = new AlertKey("main", "memory_usage", "n1");
-        Because because = new Because(
+        Because because = ModelFixtures.because(
                         RULE.ref(), Severity.WARNING, "high", Duration.ZERO, Duration.ZERO, List.of("a fact"), 0)
                 .under("aaaaaaaaaaaa");
         return AlertBuilder.of(key, day(0))

@@ -83,7 +83,7 @@ final class SampleTransactions {
 
     static Transition transition(Life life, ChangeKind kind) {
         Alert alert = life.alert();
-        return new Transition(
+        return ModelFixtures.transition(
                 alert.id(), alert.revision(), kind, alert.updatedAt(), Cause.READING, "because", null, List.of());
     }
 
@@ -103,22 +103,23 @@ final class SampleTransactions {
     }
 
     static Transaction of(String cluster, long epoch, Transaction.Change... changes) {
-        return new Transaction(
+        return StoreFixtures.transaction(
                 cluster, epoch, T0, List.of(changes), List.of(), List.of(), List.of(), List.of(), List.of(), 0);
     }
 
     static Transaction of(
             String cluster, long epoch, List<Transaction.Change> changes, List<Notification> notifications) {
-        return new Transaction(
+        return StoreFixtures.transaction(
                 cluster, epoch, T0, changes, notifications, List.of(), List.of(), List.of(), List.of(), 0);
     }
 
     static Transaction sources(String cluster, long epoch, List<SeenSource> sources, List<String> gone) {
-        return new Transaction(cluster, epoch, T0, List.of(), List.of(), sources, gone, List.of(), List.of(), 0);
+        return StoreFixtures.transaction(
+                cluster, epoch, T0, List.of(), List.of(), sources, gone, List.of(), List.of(), 0);
     }
 
     static Transaction diagnostics(String cluster, long epoch, List<Telemetry> diagnostics) {
-        return new Transaction(
+        return StoreFixtures.transaction(
                 cluster, epoch, T0, List.of(), List.of(), List.of(), List.of(), diagnostics, List.of(), 0);
     }
 

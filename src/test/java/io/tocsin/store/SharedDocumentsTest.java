@@ -168,7 +168,8 @@ class SharedDocumentsTest {
         Path restored = Files.createDirectory(folder.resolve("restored"));
 
         StoreFiles.copyDatabase(
-                new StoreSettings(null, folder.resolve("data")), Files.createFile(restored.resolve("tocsin.db")));
+                StoreFixtures.storeSettings(null, folder.resolve("data")),
+                Files.createFile(restored.resolve("tocsin.db")));
 
         try (Store copy = TestStores.sqlite(restored)) {
             assertThat(copy.documents(NOTES).all()).isEqualTo(Map.of("db", "slow"));

@@ -16,6 +16,7 @@ import io.tocsin.model.DebugTrace;
 import io.tocsin.model.Head;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Silence;
@@ -91,8 +92,8 @@ class SqlStoreTest {
     @Test
     void unreadableSilenceIsLeftOut() throws SQLException {
         List<LabelMatcher> matchers = List.of(LabelMatcher.equal("node", "n1"));
-        Silence first = new Silence("first", matchers, at(0), at(60), "ann", "", at(0));
-        Silence second = new Silence("second", matchers, at(0), at(60), "ann", "", at(0));
+        Silence first = ModelFixtures.silence("first", matchers, at(0), at(60), "ann", "", at(0));
+        Silence second = ModelFixtures.silence("second", matchers, at(0), at(60), "ann", "", at(0));
         try (Store store = backing.open(data)) {
             done(store.silences().save(first));
             done(store.silences().save(second));

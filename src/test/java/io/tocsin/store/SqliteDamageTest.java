@@ -35,7 +35,7 @@ class SqliteDamageTest {
     void damagedDatabaseStartsDegradedMode() throws Exception {
         List<String> out = Collections.synchronizedList(new ArrayList<>());
         SqliteTemplate.copyTo(dir);
-        StoreSettings impatient = new StoreSettings(null, dir, Duration.ofMillis(10));
+        StoreSettings impatient = new StoreSettings(null, dir, Duration.ofMillis(10), null, RetentionSettings.DEFAULT);
         try (SqlStore store = SqlStore.open(impatient, new SimpleMeterRegistry(), Clock.systemUTC())) {
             long epoch = store.claim("main").epoch();
             for (int i = 0; i < 500; i++) {

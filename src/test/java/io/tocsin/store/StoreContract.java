@@ -422,7 +422,7 @@ abstract class StoreContract {
         long epoch = store.claim("main").epoch();
         Life first = life("main", "n1", 1, 1, AlertState.PENDING);
         Life second = life("main", "n1", 1, 2, AlertState.FIRING);
-        Transition escalated = new Transition(
+        Transition escalated = ModelFixtures.transition(
                 second.alert().id(),
                 2,
                 ChangeKind.ESCALATED,
@@ -592,7 +592,7 @@ abstract class StoreContract {
                         List.of(),
                         GroupState.NONE),
                 List.of());
-        Transition begins = new Transition(
+        Transition begins = ModelFixtures.transition(
                 over.alert().id(), 4, ChangeKind.ROUTED, T0, Cause.DEADLINE, "begins", "restart", List.of());
         Life other = life("main", "n2", 1, 5, AlertState.RESOLVED);
         done(store.commit(SampleTransactions.of(
@@ -632,7 +632,7 @@ abstract class StoreContract {
         Life other = life("main", "n2", 1, 2, AlertState.RESOLVED);
         done(store.commit(SampleTransactions.of("main", epoch, change(gone), change(other))));
         Instant forgottenAt = gone.alert().resolution().at();
-        done(store.commit(new Transaction(
+        done(store.commit(StoreFixtures.transaction(
                 "main",
                 epoch,
                 forgottenAt,
@@ -1197,7 +1197,7 @@ abstract class StoreContract {
     private static Silence silence(String id, long endsAt, long updatedAt) {
         List<LabelMatcher> matchers =
                 List.of(LabelMatcher.equal("node", "a \"b\"\\\n\r"), LabelMatcher.parse("severity!~warning|info"));
-        return new Silence(id, matchers, at(0), at(endsAt), "ann", "new disks", at(updatedAt));
+        return ModelFixtures.silence(id, matchers, at(0), at(endsAt), "ann", "new disks", at(updatedAt));
     }
 
     @Test
@@ -1235,7 +1235,7 @@ abstract class StoreContract {
         List<Silence> changed = List.of(silence("one", 40, 1), silence("three", 90, 0));
         assertThat(done(store.silences().saveAllIf(changed, List::isEmpty))).isFalse();
         // the second cannot be stored, after the first has been
-        Silence broken = new Silence("four", both.get(0).matchers(), at(0), at(90), null, "", at(0));
+        Silence broken = ModelFixtures.silence("four", both.get(0).matchers(), at(0), at(90), null, "", at(0));
         assertThatThrownBy(() -> done(store.silences().saveAllIf(List.of(changed.get(0), broken), any -> true)))
                 .isInstanceOf(RuntimeException.class);
         assertThat(store.silences().all()).isEqualTo(both);

@@ -16,7 +16,7 @@ enum TestDatabase {
         @Override
         StoreSettings settings(Path data) {
             SqliteTemplate.copyTo(data);
-            return new StoreSettings(null, data);
+            return StoreFixtures.storeSettings(null, data);
         }
 
         @Override

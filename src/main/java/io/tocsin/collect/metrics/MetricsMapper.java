@@ -1,7 +1,6 @@
 package io.tocsin.collect.metrics;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.ZfsPools;
 import io.tocsin.model.Budget;
@@ -61,14 +60,7 @@ public final class MetricsMapper {
             Alternatives alternatives,
             ProgramIndex programs) {}
 
-    /** With the labels that name clusters and nodes; no exporter is known. */
-    public MetricsMapper(MappingSettings mapping) {
-        this(mapping, ExporterSettings.NONE, Set.of(), 1_000_000, Budget.unlimited(), new SimpleMeterRegistry());
-    }
-
     /**
-     * With all settings.
-     *
      * @param mapping the labels that name clusters and nodes
      * @param exporters how the metrics of known exporters become readings
      * @param infoLabels names of the labels that distinguish no series

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Limits;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.IntakeVerticle;
+import io.tocsin.collect.OverloadAlert;
 import io.tocsin.collect.Protocol;
 import io.tocsin.collect.Stagger;
 import io.tocsin.collect.alertmanager.AlertmanagerProtocol;
@@ -54,6 +55,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -167,8 +169,14 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
     public void start(CollectSettings settings) throws StartFailure {
         this.limits = settings.limits();
         this.context = new CollectorContext(
-                        settings.host().cluster(), settings.host().node(), clock, registry, ownership.sharing())
-                .within(services.budget());
+                settings.host().cluster(),
+                settings.host().node(),
+                clock,
+                registry,
+                new AtomicLong(),
+                new OverloadAlert(),
+                ownership.sharing(),
+                services.budget());
         // one for all metrics protocols, so that their samples of one node belong together
         this.metrics = new MetricsMapper(
                 settings.sources().mapping(),

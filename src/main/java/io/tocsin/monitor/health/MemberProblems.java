@@ -49,7 +49,7 @@ public record MemberProblems(ProblemReports reports, String cluster, String memb
 
     /** The same for a problem that all members have, which raises one alert. */
     public void reportForAll(String subject, String problem) {
-        reports.reportChange(subject, new Command.MemberProblem(cluster, subject, problem));
+        reports.reportChange(subject, new Command.MemberProblem(cluster, subject, problem, false));
     }
 
     /** Reports what this member cannot reach although another member does, if it is one of several. */

@@ -59,6 +59,17 @@ final class LostEnds {
                 .toList();
         Transaction.Change change = new Transaction.Change(ended.life(), ended.transitions(), ended.discarded());
         return new Transaction(
-                alert.cluster(), epoch, now, List.of(change), resolves, List.of(), List.of(), List.of(), List.of(), 0);
+                alert.cluster(),
+                epoch,
+                now,
+                List.of(change),
+                resolves,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                0,
+                List.of(),
+                List.of());
     }
 }

@@ -124,7 +124,9 @@ final class SilenceRequest {
                 text("created_by", MAX_NAME, true),
                 keeps("message") ? former.comment() : text(key("message"), MAX_COMMENT, false),
                 now,
-                ofAccount);
+                ofAccount,
+                now,
+                null);
     }
 
     /** Whether an edit leaves the value of a key as it is. */

@@ -89,33 +89,6 @@ public sealed interface Command {
             Instant asOf,
             Instant shownAt)
             implements Command {
-        /** One to the latest message. */
-        public Acknowledge(
-                String alertId,
-                String by,
-                String message,
-                Duration lasts,
-                String answeredAt,
-                boolean auto,
-                String via,
-                boolean setsDuration,
-                Instant asOf) {
-            this(alertId, by, message, lasts, answeredAt, auto, via, setsDuration, asOf, null);
-        }
-
-        /** One that is given now. */
-        public Acknowledge(
-                String alertId,
-                String by,
-                String message,
-                Duration lasts,
-                String answeredAt,
-                boolean auto,
-                String via,
-                boolean setsDuration) {
-            this(alertId, by, message, lasts, answeredAt, auto, via, setsDuration, null);
-        }
-
         /** One that leaves an acknowledged alert as it is. */
         public Acknowledge(
                 String alertId,
@@ -125,17 +98,7 @@ public sealed interface Command {
                 String answeredAt,
                 boolean auto,
                 String via) {
-            this(alertId, by, message, lasts, answeredAt, auto, via, false);
-        }
-
-        /** Given at {@code answeredAt}, if that is known. */
-        public Acknowledge(String alertId, String by, String message, Duration lasts, String answeredAt, boolean auto) {
-            this(alertId, by, message, lasts, answeredAt, auto, answeredAt);
-        }
-
-        /** By a person. */
-        public Acknowledge(String alertId, String by, String message, Duration lasts, String answeredAt) {
-            this(alertId, by, message, lasts, answeredAt, false);
+            this(alertId, by, message, lasts, answeredAt, auto, via, false, null, null);
         }
 
         @Override
@@ -221,11 +184,6 @@ public sealed interface Command {
         /** One that also ends the acknowledgement of a colleague. */
         public NextPerson(String alertId, String by, String to) {
             this(alertId, by, to, false);
-        }
-
-        /** To whoever is next. */
-        public NextPerson(String alertId, String by) {
-            this(alertId, by, null);
         }
 
         /** One that names someone is another command on the wire, so that an older member refuses it and does not wake another. */
@@ -376,12 +334,7 @@ public sealed interface Command {
             String cluster,
             String subject,
             String problem,
-            @JsonInclude(NON_DEFAULT) boolean critical) implements Report {
-        /** For a warning. */
-        public MemberProblem(String cluster, String subject, String problem) {
-            this(cluster, subject, problem, false);
-        }
-    }
+            @JsonInclude(NON_DEFAULT) boolean critical) implements Report {}
 
     /**
      * Says how a recovery action has ended.

@@ -33,8 +33,17 @@ final class SilencedAlerts {
                     .map(Object::toString)
                     .map(LabelMatcher::parse)
                     .toList();
-            SilenceIndex planned = SilenceIndex.of(
-                    List.of(new Silence("preview", matchers, Instant.EPOCH, Instant.MAX, "", "", Instant.EPOCH)));
+            SilenceIndex planned = SilenceIndex.of(List.of(new Silence(
+                    "preview",
+                    matchers,
+                    Instant.EPOCH,
+                    Instant.MAX,
+                    "",
+                    "",
+                    Instant.EPOCH,
+                    List.of(),
+                    Instant.EPOCH,
+                    null)));
             List<String> ids = monitors.stream()
                     .flatMap(monitor -> fired(monitor)
                             .filter(alert -> monitor.suppressions().silence(alert, planned, monitor.now()) != null))

@@ -2,6 +2,7 @@ package io.tocsin.notify.part;
 
 import io.tocsin.bus.AlertJson;
 import io.tocsin.connect.Connector;
+import io.tocsin.connect.ProxySettings;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
@@ -33,7 +34,8 @@ public final class MessagePreview {
         Alert shown = alert == null ? SampleAlert.firing(now) : AlertJson.decode(alert);
         Vertx vertx = Vertx.vertx();
         try {
-            ReceiverServices services = ReceiverServices.of(new Connector(vertx), () -> now)
+            ReceiverServices services = ReceiverServices.of(
+                            new Connector(vertx, "tocsin-lookup", ProxySettings.NONE), () -> now)
                     .answeredAt(notification -> shown.open() ? Optional.of("/answer/TOKEN") : Optional.empty());
             Map<String, String> messages = new LinkedHashMap<>();
             for (ReceiverSettings settings : receivers) {

@@ -9,6 +9,7 @@ import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Severity;
 import io.tocsin.store.Store;
+import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.TestStores;
 import io.tocsin.store.Transaction;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ class DiskBaselineTest {
         try (Store store = TestStores.sqlite(folder)) {
             List<Transaction.Change> alerts =
                     IntStream.range(0, 7).mapToObj(DiskBaselineTest::alert).toList();
-            store.commit(new Transaction(
+            store.commit(StoreFixtures.transaction(
                             "main",
                             store.claim("main").epoch(),
                             T0,

@@ -20,7 +20,7 @@ class CounterStepsTest {
     private static final Instant START = Instant.parse("2026-12-20T03:00:00Z");
     private static final Map<String, String> TARGET = Map.of("job", "shop", "instance", "web-1:8080");
 
-    private final MetricsMapper mapper = new MetricsMapper(MappingSettings.DEFAULT);
+    private final MetricsMapper mapper = MetricsFixtures.metricsMapper(MappingSettings.DEFAULT);
 
     /** What the readings of some samples add up to, as a window adds them. */
     private double increase(String samples, BiConsumer<SampleBatch, Double> add) {

@@ -41,7 +41,7 @@ class KeptBucketsTest {
                 Files.createDirectories(folder.resolve("exporters")).resolve("api.yaml"),
                 "buckets:\n- " + String.join("\n- ", buckets));
         Path config = Files.writeString(folder.resolve("tocsin.yaml"), "{}");
-        MetricsMapper mapper = new MetricsMapper(MappingSettings.DEFAULT);
+        MetricsMapper mapper = MetricsFixtures.metricsMapper(MappingSettings.DEFAULT);
         mapper.replaceExporters(ConfigLoader.load(config, Map.of(), Map.of(), new Overrides(null, null))
                 .settings()
                 .sources()

@@ -41,7 +41,7 @@ class MetricsMapperTest {
     private static final Map<String, String> TARGET = Map.of("job", "shop", "instance", "web-1:8080");
     private static final Map<String, String> NODE = Map.of("job", "node", "instance", "db-1:9100");
 
-    private final MetricsMapper mapper = new MetricsMapper(MappingSettings.DEFAULT);
+    private final MetricsMapper mapper = MetricsFixtures.metricsMapper(MappingSettings.DEFAULT);
 
     @Test
     void seriesIsFoundOnceForAllItsSamples() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tocsin.FreePorts;
 import io.tocsin.Slow;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.fake.ForwardProxy;
@@ -139,10 +140,10 @@ class NetworkProbeTest {
         var own = ProbeFixtures.http(elsewhere, 0, "^agent shop$", Map.of("user-agent", Secret.of("shop")), null, true);
 
         assertThat(http("/agent", 0, "^agent tocsin/.", LONG_TIMEOUT).error()).isNull();
-        assertThat(check(new HttpProbe(vertx, new Connector(vertx), usual, LONG_TIMEOUT))
+        assertThat(check(new HttpProbe(vertx, ConnectFixtures.connector(vertx), usual, LONG_TIMEOUT))
                         .error())
                 .isNull();
-        assertThat(check(new HttpProbe(vertx, new Connector(vertx), own, LONG_TIMEOUT))
+        assertThat(check(new HttpProbe(vertx, ConnectFixtures.connector(vertx), own, LONG_TIMEOUT))
                         .error())
                 .isNull();
     }
@@ -194,7 +195,7 @@ class NetworkProbeTest {
     private ProbeResult following(String path, Duration timeout) throws Exception {
         URI url = URI.create("http://user:p%40ss@127.0.0.1:" + port + path);
         var page = ProbeFixtures.http(url, 0, null, Map.of(), null, true);
-        return check(new HttpProbe(vertx, new Connector(vertx), page, timeout));
+        return check(new HttpProbe(vertx, ConnectFixtures.connector(vertx), page, timeout));
     }
 
     @Test
@@ -285,7 +286,7 @@ class NetworkProbeTest {
     void refusedAndBrokenConnectionsFail() throws Exception {
         ProbeResult refused = check(new HttpProbe(
                 vertx,
-                new Connector(vertx),
+                ConnectFixtures.connector(vertx),
                 ProbeFixtures.http(URI.create("http://u:p@127.0.0.1:" + FreePorts.free() + "/x?k=s"), 0, null),
                 LONG_TIMEOUT));
         assertThat(refused.result()).isEqualTo(CheckResult.FAIL);
@@ -307,7 +308,7 @@ class NetworkProbeTest {
                 false,
                 ProbeRequest.GET,
                 PageChecks.NONE);
-        ProbeResult answer = check(new HttpProbe(vertx, new Connector(vertx), settings, LONG_TIMEOUT));
+        ProbeResult answer = check(new HttpProbe(vertx, ConnectFixtures.connector(vertx), settings, LONG_TIMEOUT));
 
         assertThat(answer.details()).containsEntry("status", 200);
         assertThat(answer.error()).contains("begins \"hello *** of *** ***\"");
@@ -363,11 +364,14 @@ class NetworkProbeTest {
     @Test
     void openPortPassesAndAClosedOneFails() throws Exception {
         ProbeResult open = check(new TcpProbe(
-                vertx, new Connector(vertx), new ProbeSettings.Tcp("127.0.0.1", port, null, null), LONG_TIMEOUT));
+                vertx,
+                ConnectFixtures.connector(vertx),
+                new ProbeSettings.Tcp("127.0.0.1", port, null, null),
+                LONG_TIMEOUT));
         assertThat(open.result()).isEqualTo(CheckResult.PASS);
         ProbeResult closed = check(new TcpProbe(
                 vertx,
-                new Connector(vertx),
+                ConnectFixtures.connector(vertx),
                 new ProbeSettings.Tcp("127.0.0.1", FreePorts.free(), null, null),
                 LONG_TIMEOUT));
         assertThat(closed.result()).isEqualTo(CheckResult.FAIL);
@@ -388,17 +392,20 @@ class NetworkProbeTest {
     @Test
     void expectedAddressMustBeOne() {
         assertThatThrownBy(() -> new DnsProbe(
-                        new Connector(vertx), new ProbeSettings.Dns("localhost", "elsewhere"), LONG_TIMEOUT))
+                        ConnectFixtures.connector(vertx),
+                        new ProbeSettings.Dns("localhost", "elsewhere"),
+                        LONG_TIMEOUT))
                 .hasMessageContaining("\"elsewhere\" is not an IP address");
     }
 
     private ProbeResult http(String path, int status, String body, Duration timeout) throws Exception {
         URI url = URI.create("http://127.0.0.1:" + port + path);
-        return check(new HttpProbe(vertx, new Connector(vertx), ProbeFixtures.http(url, status, body), timeout));
+        return check(
+                new HttpProbe(vertx, ConnectFixtures.connector(vertx), ProbeFixtures.http(url, status, body), timeout));
     }
 
     private ProbeResult dns(String name, String expect) throws Exception {
-        return check(new DnsProbe(new Connector(vertx), new ProbeSettings.Dns(name, expect), LONG_TIMEOUT));
+        return check(new DnsProbe(ConnectFixtures.connector(vertx), new ProbeSettings.Dns(name, expect), LONG_TIMEOUT));
     }
 
     private static ProbeResult check(Probe probe) throws Exception {

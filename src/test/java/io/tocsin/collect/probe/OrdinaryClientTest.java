@@ -3,7 +3,7 @@ package io.tocsin.collect.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.collect.scrape.ScrapeRequest;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.connect.HttpTarget;
 import io.tocsin.model.Secret;
 import io.vertx.core.Future;
@@ -66,7 +66,8 @@ class OrdinaryClientTest {
         assertThat(error(ProbeFixtures.http(url, 204, null))).contains("returned status 200");
 
         var wanted = new ScrapeRequest.Wanted(Map.of(), Map.of(), PATIENT, 100, "", any -> true, "", Set.of(200));
-        var scrape = new ScrapeRequest(wanted, new HttpTarget(new Connector(vertx), url, PATIENT), new AtomicLong());
+        var scrape = new ScrapeRequest(
+                wanted, new HttpTarget(ConnectFixtures.connector(vertx), url, PATIENT), new AtomicLong());
         assertThat(scrape.send().await(60, TimeUnit.SECONDS).body()).hasToString("ready");
     }
 
@@ -119,7 +120,7 @@ class OrdinaryClientTest {
     }
 
     private String error(ProbeSettings.Http page) throws Exception {
-        Future<HttpProbeKind.Trial> trial = HttpProbeKind.tryOnce(page, PATIENT, new Connector(vertx));
+        Future<HttpProbeKind.Trial> trial = HttpProbeKind.tryOnce(page, PATIENT, ConnectFixtures.connector(vertx));
         return trial.await(60, TimeUnit.SECONDS).error();
     }
 }

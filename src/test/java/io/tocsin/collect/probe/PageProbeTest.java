@@ -11,7 +11,7 @@ import io.tocsin.collect.Stagger;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Kinds;
 import io.tocsin.config.Overrides;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.Metric;
 import io.vertx.core.Future;
@@ -370,7 +370,7 @@ class PageProbeTest {
                 new ComponentHealthState(),
                 new Stagger(router.collector.clock()),
                 router.collector,
-                new Connector(vertx));
+                ConnectFixtures.connector(vertx));
         String deployed = vertx.deployVerticle(verticle).await();
 
         await().until(() -> !router.all(Metric.class).isEmpty());
@@ -493,7 +493,11 @@ class PageProbeTest {
         memory.reserve(vertx, 1);
         ProbeSettings settings = probe("/", "body: socks");
         Probe probe = new HttpProbe(
-                vertx, new Connector(vertx), (ProbeSettings.Http) settings.target(), settings.timeout(), memory);
+                vertx,
+                ConnectFixtures.connector(vertx),
+                (ProbeSettings.Http) settings.target(),
+                settings.timeout(),
+                memory);
 
         Future<ProbeResult> result = probe.check();
         assertThat(probe.isQueued()).isTrue();
@@ -570,7 +574,11 @@ class PageProbeTest {
 
     private Future<ProbeResult> check(ProbeSettings settings, PageMemory memory) {
         Probe probe = new HttpProbe(
-                vertx, new Connector(vertx), (ProbeSettings.Http) settings.target(), settings.timeout(), memory);
+                vertx,
+                ConnectFixtures.connector(vertx),
+                (ProbeSettings.Http) settings.target(),
+                settings.timeout(),
+                memory);
         return probe.check().andThen(any -> probe.close());
     }
 }

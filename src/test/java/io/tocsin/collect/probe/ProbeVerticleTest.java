@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.collect.Stagger;
 import io.tocsin.config.Kinds;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.HealthCheck;
@@ -171,7 +171,7 @@ class ProbeVerticleTest {
                 components,
                 new Stagger(clusterRouter.collector.clock()),
                 clusterRouter.collector,
-                new Connector(vertx)));
+                ConnectFixtures.connector(vertx)));
 
         await().until(() -> !statuses("collector:probe:dns").isEmpty());
         await().until(deployed::succeeded);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.RequestBudget;
 import io.tocsin.collect.metrics.MetricType;
+import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.model.Metric;
 import java.time.Instant;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class AppearingCounterTest {
     private static final Instant START = Instant.parse("2026-12-20T03:00:00Z");
 
-    private final MetricsMapper mapper = new MetricsMapper(MappingSettings.DEFAULT);
+    private final MetricsMapper mapper = MetricsFixtures.metricsMapper(MappingSettings.DEFAULT);
     private final SeriesFinder finder = new SeriesFinder(mapper, MappingSettings.DEFAULT);
     private final Map<String, Double> firstIncreases = new HashMap<>();
 

@@ -25,6 +25,7 @@ import io.tocsin.bus.Decoded;
 import io.tocsin.bus.InvalidMessage;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.RequestBudget;
+import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Percentile;
@@ -42,7 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OtlpDecoderTest {
     private static final Instant NOW = Instant.parse("2026-12-20T03:00:00Z");
 
-    private final MetricsMapper mapper = new MetricsMapper(MappingSettings.DEFAULT);
+    private final MetricsMapper mapper = MetricsFixtures.metricsMapper(MappingSettings.DEFAULT);
     private final SeriesFinder finder = new SeriesFinder(mapper, MappingSettings.DEFAULT);
     private final ResourceLabels labels = new ResourceLabels(MappingSettings.DEFAULT, List.of("service.name"));
 

@@ -18,7 +18,7 @@ import io.opentelemetry.sdk.resources.Resource;
 import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.RequestBudget;
-import io.tocsin.collect.metrics.MetricsMapper;
+import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Metric;
 import io.vertx.core.Vertx;
@@ -62,7 +62,8 @@ class OtlpProtocolTest {
     void serve(Vertx vertx) throws Exception {
         clusterRouter = new FakeClusterRouter(vertx);
         PushSettings settings = new PushSettings(true, 1024 * 1024, 5000, PushSettings.DEFAULT.resourceLabels());
-        SeriesFinder finder = new SeriesFinder(new MetricsMapper(MappingSettings.DEFAULT), MappingSettings.DEFAULT);
+        SeriesFinder finder =
+                new SeriesFinder(MetricsFixtures.metricsMapper(MappingSettings.DEFAULT), MappingSettings.DEFAULT);
         server = clusterRouter
                 .serve(OtlpProtocol.of(vertx, settings, finder, MappingSettings.DEFAULT, clusterRouter.collector))
                 .toCompletionStage()

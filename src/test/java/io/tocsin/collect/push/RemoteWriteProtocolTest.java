@@ -9,6 +9,7 @@ import io.tocsin.bench.load.WriteRequests.Sample;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
 import io.tocsin.collect.metrics.ShippedMappings;
@@ -55,7 +56,7 @@ class RemoteWriteProtocolTest {
 
     private void serve(Vertx vertx, int maxBody) throws Exception {
         PushSettings settings = new PushSettings(true, maxBody, 5000, List.of());
-        MetricsMapper mapper = new MetricsMapper(MappingSettings.DEFAULT);
+        MetricsMapper mapper = MetricsFixtures.metricsMapper(MappingSettings.DEFAULT);
         server = clusterRouter
                 .serve(RemoteWriteProtocol.of(
                         vertx, settings, new SeriesFinder(mapper, MappingSettings.DEFAULT), clusterRouter.collector))

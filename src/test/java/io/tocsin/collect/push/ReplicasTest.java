@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.RequestBudget;
-import io.tocsin.collect.metrics.MetricsMapper;
+import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
@@ -72,7 +72,7 @@ class ReplicasTest {
     }
 
     private static SeriesFinder finder() {
-        return new SeriesFinder(new MetricsMapper(MappingSettings.DEFAULT), MappingSettings.DEFAULT);
+        return new SeriesFinder(MetricsFixtures.metricsMapper(MappingSettings.DEFAULT), MappingSettings.DEFAULT);
     }
 
     /** It exports from the present second on. */

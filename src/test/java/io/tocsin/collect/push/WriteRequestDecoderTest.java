@@ -11,6 +11,7 @@ import io.tocsin.bus.Decoded;
 import io.tocsin.bus.InvalidMessage;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.RequestBudget;
+import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
 import io.tocsin.model.LatencyMetric;
@@ -30,7 +31,7 @@ class WriteRequestDecoderTest {
     private static final Map<String, String> LOAD =
             Map.of("__name__", "node_load1", "instance", "web-1:9100", "zone", "a");
 
-    private final MetricsMapper mapper = new MetricsMapper(MappingSettings.DEFAULT);
+    private final MetricsMapper mapper = MetricsFixtures.metricsMapper(MappingSettings.DEFAULT);
     private final SeriesFinder finder = new SeriesFinder(mapper, MappingSettings.DEFAULT);
 
     private Decoded decode1(byte[] body) {

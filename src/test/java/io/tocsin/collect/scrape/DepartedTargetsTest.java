@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.tocsin.Slow;
 import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.collect.MappingSettings;
-import io.tocsin.collect.metrics.MetricsMapper;
+import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Kinds;
 import io.tocsin.config.Overrides;
@@ -115,7 +115,12 @@ class DepartedTargetsTest {
         });
         MappingSettings mapping = MappingSettings.DEFAULT;
         ScrapeVerticle verticle = new ScrapeVerticle(
-                        jobs, Kinds.DISCOVERIES, mapping, new MetricsMapper(mapping), router.collector, connector)
+                        jobs,
+                        Kinds.DISCOVERIES,
+                        mapping,
+                        MetricsFixtures.metricsMapper(mapping),
+                        router.collector,
+                        connector)
                 .remembering(new TargetMemory(
                         Map.copyOf(stored),
                         (name, document) -> CompletableFuture.completedStage(stored.put(name, document))))

@@ -3,6 +3,7 @@ package io.tocsin.collect.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.ShippedMappings;
 import io.tocsin.config.ConfigLoader;
@@ -72,7 +73,8 @@ class JobSettingsTest {
             """)
     void jobAndMappingDropTheSeriesThatASelectorMatches(String entry, String left) throws Exception {
         String drop = "drop: ['" + entry + "']";
-        List<Metric> ofJob = readings(job("targets: [db], " + drop), new MetricsMapper(MappingSettings.DEFAULT));
+        List<Metric> ofJob =
+                readings(job("targets: [db], " + drop), MetricsFixtures.metricsMapper(MappingSettings.DEFAULT));
         assertThat(ofJob)
                 .extracting(one -> String.valueOf((int) one.value()))
                 .containsExactlyInAnyOrder(left.split(" "));
@@ -91,7 +93,9 @@ class JobSettingsTest {
             {}
             """)
     void invalidSelectorIsNamedAndDropsNothing(String entry) throws Exception {
-        assertThat(readings(job("targets: [db], drop: ['" + entry + "']"), new MetricsMapper(MappingSettings.DEFAULT)))
+        assertThat(readings(
+                        job("targets: [db], drop: ['" + entry + "']"),
+                        MetricsFixtures.metricsMapper(MappingSettings.DEFAULT)))
                 .hasSize(4);
         assertThat(warnings).contains("collect.scrape.app.drop", "drops nothing: ");
     }
@@ -101,7 +105,7 @@ class JobSettingsTest {
         ScrapeSettings job = job("targets: ['127.0.0.1:9100'], labels: {instance: db-1}");
 
         assertThat(nodes(job)).containsExactly("db-1");
-        assertThat(readings(job, new MetricsMapper(MappingSettings.DEFAULT)))
+        assertThat(readings(job, MetricsFixtures.metricsMapper(MappingSettings.DEFAULT)))
                 .extracting(Metric::node)
                 .containsOnly("db-1");
         assertThat(warnings).doesNotContain("instance");

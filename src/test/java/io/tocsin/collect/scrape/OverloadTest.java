@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.collect.MappingSettings;
-import io.tocsin.collect.metrics.MetricsMapper;
+import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.config.Kinds;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
@@ -62,7 +62,12 @@ class OverloadTest {
                 vertx, "test", ProxySettings.NONE, name -> new InetAddress[] {InetAddress.getLoopbackAddress()});
         MappingSettings mapping = MappingSettings.DEFAULT;
         verticle = new ScrapeVerticle(
-                List.of(), Kinds.DISCOVERIES, mapping, new MetricsMapper(mapping), router.collector, connector);
+                List.of(),
+                Kinds.DISCOVERIES,
+                mapping,
+                MetricsFixtures.metricsMapper(mapping),
+                router.collector,
+                connector);
         vertx.deployVerticle(verticle).await();
     }
 

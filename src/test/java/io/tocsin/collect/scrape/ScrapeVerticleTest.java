@@ -7,6 +7,7 @@ import io.tocsin.FreePorts;
 import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.ExporterSettings;
+import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Kinds;
@@ -159,7 +160,7 @@ class ScrapeVerticleTest {
         Connector connector = connector();
         MappingSettings mapping = MappingSettings.DEFAULT;
         ScrapeVerticle verticle = new ScrapeVerticle(
-                jobs, Kinds.DISCOVERIES, mapping, new MetricsMapper(mapping), router.collector, connector);
+                jobs, Kinds.DISCOVERIES, mapping, MetricsFixtures.metricsMapper(mapping), router.collector, connector);
         return verticle.listedAt(ports.targets)
                 .inCluster(null, List::of, target -> mine.isEmpty() || mine.contains(target.key()));
     }
@@ -258,7 +259,12 @@ class ScrapeVerticleTest {
                 .scrape();
         MappingSettings mapping = MappingSettings.DEFAULT;
         vertx.deployVerticle(new ScrapeVerticle(
-                jobs, Kinds.DISCOVERIES, mapping, new MetricsMapper(mapping), router.collector, connector()));
+                jobs,
+                Kinds.DISCOVERIES,
+                mapping,
+                MetricsFixtures.metricsMapper(mapping),
+                router.collector,
+                connector()));
         await().until(() -> check("own") != null);
         return router.batches().stream()
                 .filter(batch -> batch.messages().stream().anyMatch(HealthCheck.class::isInstance))
@@ -371,7 +377,7 @@ class ScrapeVerticleTest {
                 List.of(often, seldom),
                 Kinds.DISCOVERIES,
                 mapping,
-                new MetricsMapper(mapping),
+                MetricsFixtures.metricsMapper(mapping),
                 router.collector,
                 connector()));
         // some may have been scraped again by then
@@ -449,7 +455,7 @@ class ScrapeVerticleTest {
                         List.of(job("app", List.of(url("good")), every)),
                         Kinds.DISCOVERIES,
                         mapping,
-                        new MetricsMapper(mapping),
+                        MetricsFixtures.metricsMapper(mapping),
                         router.collector,
                         connector())
                 .listedAt(ports.targets));
@@ -485,7 +491,12 @@ class ScrapeVerticleTest {
                 Integer.MAX_VALUE);
         MappingSettings mapping = MappingSettings.DEFAULT;
         vertx.deployVerticle(new ScrapeVerticle(
-                List.of(job), Kinds.DISCOVERIES, mapping, new MetricsMapper(mapping), router.collector, connector()));
+                List.of(job),
+                Kinds.DISCOVERIES,
+                mapping,
+                MetricsFixtures.metricsMapper(mapping),
+                router.collector,
+                connector()));
         await().until(() -> check(path) != null);
         assertThat(check(path).result()).isEqualTo(CheckResult.FAIL);
         assertThat(check(path).error())
@@ -519,7 +530,7 @@ class ScrapeVerticleTest {
 
     @Test
     void nextScrapeFollowsChangedMappings() {
-        MetricsMapper mapper = new MetricsMapper(MappingSettings.DEFAULT);
+        MetricsMapper mapper = MetricsFixtures.metricsMapper(MappingSettings.DEFAULT);
         ScrapeSettings job =
                 TargetDiscoveryTest.job("app", List.of(url("good")), List.of(), List.of(), Duration.ofMillis(200));
         vertx.deployVerticle(new ScrapeVerticle(

@@ -7,6 +7,7 @@ import com.sun.management.ThreadMXBean;
 import io.tocsin.Footprint;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.MetricSeries;
+import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
 import io.tocsin.evaluate.RuleSet;
@@ -55,7 +56,7 @@ class ScrapedMemoryTest extends SharedRulesFixture {
     @BeforeEach
     void begin() {
         targets.clear();
-        mapper = new MetricsMapper(MappingSettings.DEFAULT);
+        mapper = MetricsFixtures.metricsMapper(MappingSettings.DEFAULT);
         lines = new SharedLines();
         second = 0;
     }

@@ -13,6 +13,7 @@ import io.tocsin.membership.Ownership;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.monitor.MonitorFixtures;
 import io.tocsin.monitor.RuleTexts;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.monitor.owner.ClusterRouter;
@@ -49,7 +50,7 @@ class ClockJumpTest {
         store = TestStores.sqlite(data);
         rules = MonitorFixture.rules(RuleTexts.MEMORY_IS_HIGH);
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
-        TelemetrySettings telemetry = new TelemetrySettings(
+        TelemetrySettings telemetry = MonitorFixtures.telemetrySettings(
                 Duration.ofSeconds(60), RecordingSettings.OFF, 10, 10, TelemetrySettings.TIMING_WINDOW);
         ClusterDirectory directory = new ClusterDirectory(1, Set.of());
         SimpleMeterRegistry registry = new SimpleMeterRegistry();

@@ -13,6 +13,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Metric;
 import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.monitor.MonitorFixtures;
 import io.tocsin.monitor.SampleTelemetry;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.record.RecordingSettings;
@@ -119,7 +120,7 @@ class CutLinkTest {
                 .await(120, TimeUnit.SECONDS);
         FixedOwnership ownership = new FixedOwnership();
         ownership.assign("a", "m:1");
-        TelemetrySettings telemetry = new TelemetrySettings(
+        TelemetrySettings telemetry = MonitorFixtures.telemetrySettings(
                 Duration.ofSeconds(60), RecordingSettings.OFF, 10, 10, TelemetrySettings.TIMING_WINDOW);
         List<String> nodes = IntStream.range(0, 5).mapToObj(n -> "n" + n).toList();
         try (RuleSet rules = MonitorFixture.rules(HIGH_LOAD);

@@ -8,6 +8,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Metric;
 import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.monitor.MonitorFixtures;
 import io.tocsin.monitor.SampleTelemetry;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.record.RecordingSettings;
@@ -83,7 +84,7 @@ class FailedReleaseTest {
         FixedOwnership ownership = new FixedOwnership();
         ownership.assign("a", "m:1");
         ownership.assign("b", "m:1");
-        TelemetrySettings telemetry = new TelemetrySettings(
+        TelemetrySettings telemetry = MonitorFixtures.telemetrySettings(
                 Duration.ofSeconds(60), RecordingSettings.OFF, 10, 10, TelemetrySettings.TIMING_WINDOW);
         try (RuleSet rules = MonitorFixture.rules(LOAD_STAYS_HIGH);
                 SqlStore sqlite = TestStores.sqlite(data)) {

@@ -10,6 +10,7 @@ import io.tocsin.it.RuleBlocker;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Metric;
 import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.monitor.MonitorFixtures;
 import io.tocsin.monitor.SampleTelemetry;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.record.RecordingSettings;
@@ -72,7 +73,7 @@ class LaneSupervisorTest {
         Vertx vertx = Vertx.vertx();
         Store store = TestStores.sqlite(data);
         ClusterDirectory directory = new ClusterDirectory(1, Set.of());
-        TelemetrySettings telemetry = new TelemetrySettings(
+        TelemetrySettings telemetry = MonitorFixtures.telemetrySettings(
                 Duration.ofSeconds(60), RecordingSettings.OFF, 10, 10, TelemetrySettings.TIMING_WINDOW);
         LaneVerticle.Services services = TestLanes.services(
                 store,

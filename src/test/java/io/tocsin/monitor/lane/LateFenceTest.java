@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.monitor.MonitorFixtures;
 import io.tocsin.monitor.RuleTexts;
 import io.tocsin.monitor.SampleTelemetry;
 import io.tocsin.monitor.TelemetrySettings;
@@ -73,7 +74,7 @@ class LateFenceTest {
     void takeoverIsLoggedOnceIfTheMemberHasSteppedDownBefore(@TempDir Path data) throws Exception {
         FixedOwnership ownership = new FixedOwnership();
         ownership.assign("default", "m:1");
-        TelemetrySettings telemetry = new TelemetrySettings(
+        TelemetrySettings telemetry = MonitorFixtures.telemetrySettings(
                 Duration.ofSeconds(60), RecordingSettings.OFF, 10, 10, TelemetrySettings.TIMING_WINDOW);
         try (RuleSet rules = MonitorFixture.rules(RuleTexts.MEMORY_IS_HIGH);
                 SqlStore sqlite = TestStores.sqlite(data);

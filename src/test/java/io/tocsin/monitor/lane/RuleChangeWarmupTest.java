@@ -6,6 +6,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.monitor.MonitorFixtures;
 import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.RuleTexts;
 import io.tocsin.monitor.SampleTelemetry;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class RuleChangeWarmupTest {
     @Test
     void disabledRuleMayBeMissingInTheNewRules() throws Exception {
-        TelemetrySettings telemetry = new TelemetrySettings(
+        TelemetrySettings telemetry = MonitorFixtures.telemetrySettings(
                 Duration.ofSeconds(60), RecordingSettings.OFF, 2000, 1000, TelemetrySettings.TIMING_WINDOW);
         try (RuleSet before = MonitorFixture.rules(RuleTexts.MEMORY_IS_HIGH);
                 RuleSet after = MonitorFixture.rules(RuleTexts.LOG_RECEIVES_ALL)) {

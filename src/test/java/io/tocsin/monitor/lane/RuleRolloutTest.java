@@ -16,6 +16,7 @@ import io.tocsin.model.Metric;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.monitor.MonitorFixtures;
 import io.tocsin.monitor.RuleTexts;
 import io.tocsin.monitor.SampleTelemetry;
 import io.tocsin.monitor.TelemetrySettings;
@@ -74,7 +75,7 @@ class RuleRolloutTest {
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
 
         directory = new ClusterDirectory(LANES, Set.of());
-        TelemetrySettings telemetry = new TelemetrySettings(
+        TelemetrySettings telemetry = MonitorFixtures.telemetrySettings(
                 Duration.ofSeconds(60), RecordingSettings.OFF, 1000, 1000, TelemetrySettings.TIMING_WINDOW);
         LaneSettings settings = TestLanes.settings(first, telemetry, 1000);
         var services =

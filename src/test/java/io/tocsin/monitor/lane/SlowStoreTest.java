@@ -16,6 +16,7 @@ import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.monitor.MonitorFixtures;
 import io.tocsin.monitor.RuleTexts;
 import io.tocsin.monitor.SampleTelemetry;
 import io.tocsin.monitor.TelemetrySettings;
@@ -126,7 +127,7 @@ class SlowStoreTest {
                 Store.class.getClassLoader(),
                 new Class<?>[] {Store.class},
                 (proxy, method, args) -> callStore(method, args));
-        TelemetrySettings telemetry = new TelemetrySettings(
+        TelemetrySettings telemetry = MonitorFixtures.telemetrySettings(
                 Duration.ofSeconds(60), RecordingSettings.OFF, 10, 10, TelemetrySettings.TIMING_WINDOW);
         settings = TestLanes.settings(rules, telemetry, 10);
         SimpleMeterRegistry registry = new SimpleMeterRegistry();

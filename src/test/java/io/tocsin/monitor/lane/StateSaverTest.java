@@ -13,6 +13,7 @@ import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.monitor.MonitorFixtures;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.record.RecordingSettings;
 import io.tocsin.store.SqlStore;
@@ -53,7 +54,7 @@ class StateSaverTest {
                 insertLogical(Finding.of("load_high", $t).warning("the load is high"));
             end
             """;
-    private static final TelemetrySettings TELEMETRY = new TelemetrySettings(
+    private static final TelemetrySettings TELEMETRY = MonitorFixtures.telemetrySettings(
             Duration.ofSeconds(60), RecordingSettings.OFF, 10, 10, TelemetrySettings.TIMING_WINDOW);
 
     private static RuleSet rules;

@@ -14,6 +14,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.membership.HazelcastSettings;
 import io.tocsin.membership.LocalMember;
 import io.tocsin.membership.Membership;
+import io.tocsin.membership.MembershipFixtures;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Alert;
 import io.tocsin.model.DebugTrace;
@@ -22,10 +23,12 @@ import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.monitor.MonitorFixtures;
 import io.tocsin.monitor.SampleTelemetry;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.monitor.owner.ClusterRouter;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.monitor.port.Query;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.record.PackedTelemetry;
@@ -191,8 +194,8 @@ class TwoMembersTest {
     }
 
     private static void startProcess(List<String> others) throws Exception {
-        HazelcastSettings settings =
-                new HazelcastSettings(true, "two-members", "127.0.0.1", io.tocsin.FreePorts.free(), others);
+        HazelcastSettings settings = MembershipFixtures.hazelcastSettings(
+                true, "two-members", "127.0.0.1", io.tocsin.FreePorts.free(), others);
         Membership process = new Membership(
                 settings,
                 LocalMember.of("test", true, () -> MonitorFixture.START),
@@ -235,7 +238,7 @@ class TwoMembersTest {
         List<String> deployments = new ArrayList<>();
         Ownership view = ownership.of(name);
         ClusterDirectory directory = new ClusterDirectory(LANES, Set.of());
-        TelemetrySettings telemetry = new TelemetrySettings(
+        TelemetrySettings telemetry = MonitorFixtures.telemetrySettings(
                 Duration.ofSeconds(60), RecordingSettings.OFF, 1000, 2000, TelemetrySettings.TIMING_WINDOW);
         LaneSettings lane = TestLanes.settings(rules, telemetry, 2000);
         var services = TestLanes.services(store, directory, now::get, registry, view, handover);
@@ -730,7 +733,7 @@ class TwoMembersTest {
     void alertThatOnlyItsOwnerKnowsCanBeAcknowledgedThroughAnotherMember() throws Exception {
         ownership.assign("c1", east.name());
         east.send(memory("c1", "n1", 90));
-        Command ack = new Command.Acknowledge(alerts().get(0).id(), "ann", "", Duration.ofHours(1), null);
+        Command ack = PortFixtures.acknowledge(alerts().get(0).id(), "ann", "", Duration.ofHours(1), null);
         for (String deployment : west.deployments()) {
             get(west.vertx().undeploy(deployment));
         }

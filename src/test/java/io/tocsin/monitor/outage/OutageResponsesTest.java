@@ -17,6 +17,7 @@ import io.tocsin.monitor.SharedRulesFixture;
 import io.tocsin.monitor.outage.Site.Watched;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.CommandReader;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.monitor.responses.CommandResult;
 import io.tocsin.silence.AccountScope;
 import java.time.Duration;
@@ -77,7 +78,7 @@ class OutageResponsesTest {
     private void acknowledgeAs(String matcher, Alert outage) {
         AccountScope scope = AccountScope.of("eve", List.of(List.of(LabelMatcher.parse(matcher))));
         CommandResult result =
-                site.execute(Command.Limited.to(scope, new Command.Acknowledge(outage.id(), "eve", null, null, null)));
+                site.execute(Command.Limited.to(scope, PortFixtures.acknowledge(outage.id(), "eve", null, null, null)));
         assertThat(result.reason()).isNull();
     }
 
@@ -273,8 +274,8 @@ class OutageResponsesTest {
 
     /** As a press does that ntfy has kept, on its way from another member. */
     private void acknowledgeAsOf(int second, String by, Alert alert) {
-        Command press =
-                new Command.Acknowledge(alert.id(), by, "", null, null, false, null, false, MonitorFixture.at(second));
+        Command press = new Command.Acknowledge(
+                alert.id(), by, "", null, null, false, null, false, MonitorFixture.at(second), null);
         assertThat(site.execute(CommandReader.sent(press.json())).reason()).isNull();
     }
 
@@ -647,7 +648,7 @@ class OutageResponsesTest {
     void threeHundredStayOnePageAfterAnAcknowledgementHasExpiredAndAtTheirEnd() throws Exception {
         open(NO_ROWS, 1000, SCRAPED, any -> "");
         Alert outage = die(servers(1, 300));
-        site.execute(new Command.Acknowledge(outage.id(), "ann", null, Duration.ofMinutes(1), null));
+        site.execute(PortFixtures.acknowledge(outage.id(), "ann", null, Duration.ofMinutes(1), null));
         site.run(420);
         comeBack(servers(1, 300), 150);
 

@@ -10,6 +10,7 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.monitor.SharedRulesFixture;
 import io.tocsin.monitor.outage.Site.Watched;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.silence.AccountScope;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -100,7 +101,7 @@ class OutageTeamsTest {
         site.clearMessages();
         AccountScope scope = AccountScope.of("eve", List.of(List.of(LabelMatcher.parse(matcher))));
         site.execute(Command.Limited.to(
-                scope, new Command.Acknowledge(site.problems().get(0).id(), "eve", null, null, null)));
+                scope, PortFixtures.acknowledge(site.problems().get(0).id(), "eve", null, null, null)));
         site.run(700);
         assertThat(everything()).containsExactly("bob-phone acknowledged", "ann-phone escalated");
     }
@@ -126,7 +127,7 @@ class OutageTeamsTest {
         open(TEAMS);
         site.add(1, 100, SCRAPED, number -> number <= 5 ? "team=db" : "team=web");
         die(servers(1, 5), 60);
-        site.execute(new Command.Acknowledge(site.problems().get(0).id(), "ann", null, null, null));
+        site.execute(PortFixtures.acknowledge(site.problems().get(0).id(), "ann", null, null, null));
         site.run(1);
         site.clearMessages();
         site.kill(servers(6, 35));

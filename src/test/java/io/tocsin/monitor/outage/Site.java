@@ -18,6 +18,7 @@ import io.tocsin.model.HealthStatus;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Silence;
@@ -27,6 +28,7 @@ import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.PresentState;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.monitor.responses.CommandResult;
 import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.monitor.simulate.Delivery;
@@ -269,7 +271,7 @@ final class Site implements AutoCloseable {
 
     void silence(int seconds, String... matchers) {
         Instant now = at(second);
-        silences.add(new Silence(
+        silences.add(ModelFixtures.silence(
                 "silence-" + silences.size(),
                 Stream.of(matchers).map(LabelMatcher::parse).toList(),
                 now,
@@ -285,15 +287,15 @@ final class Site implements AutoCloseable {
     void extendSilence(int seconds) {
         Instant now = at(second);
         Silence last = silences.remove(silences.size() - 1);
-        silences.add(
-                last.editedTo(new Silence("next", last.matchers(), now, now.plusSeconds(seconds), "bob", "", now)));
+        silences.add(last.editedTo(
+                ModelFixtures.silence("next", last.matchers(), now, now.plusSeconds(seconds), "bob", "", now)));
         simulator.monitor().silence(SilenceIndex.of(silences), now);
         commit();
     }
 
     /** By somebody who is on no rota, and so for everybody. */
     void acknowledge(Alert alert) {
-        execute(new Command.Acknowledge(alert.id(), "dora", null, null, null));
+        execute(PortFixtures.acknowledge(alert.id(), "dora", null, null, null));
     }
 
     void deploy(String message, List<String> names) {

@@ -8,6 +8,7 @@ import io.tocsin.bus.Address;
 import io.tocsin.bus.Failure;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Silence;
 import io.tocsin.monitor.lane.ClusterDirectory;
 import io.tocsin.monitor.lane.FixedOwnership;
@@ -101,7 +102,7 @@ class SilenceVerticleTest {
         List<LabelMatcher> large = Collections.nCopies(32, new LabelMatcher("a", LARGE, true, true));
         long fit = Runtime.getRuntime().maxMemory() / 8 / 80 / (32 * 49_000);
         for (int i = 0; i <= fit; i++) {
-            store.save(new Silence("old" + i, large, NOW, NOW.plusSeconds(60), "ann", "", NOW));
+            store.save(ModelFixtures.silence("old" + i, large, NOW, NOW.plusSeconds(60), "ann", "", NOW));
         }
         assertThat(silences.list().await().getJsonArray("silences")).hasSize((int) fit + 1);
 
@@ -173,7 +174,8 @@ class SilenceVerticleTest {
     }
 
     private void storeSilence(String id) {
-        store.save(new Silence(id, List.of(LabelMatcher.equal("node", id)), NOW, NOW.plusSeconds(60), "ann", "", NOW));
+        store.save(ModelFixtures.silence(
+                id, List.of(LabelMatcher.equal("node", id)), NOW, NOW.plusSeconds(60), "ann", "", NOW));
     }
 
     @Test
@@ -221,7 +223,7 @@ class SilenceVerticleTest {
         deploy(vertx, ownership.of("a"), first);
         Silences second = deploy(vertx, ownership.of("b"), TestPorts.create());
         Instant begin = NOW.minusSeconds(600);
-        store.save(new Silence(
+        store.save(ModelFixtures.silence(
                 "s", List.of(LabelMatcher.equal("node", "n1")), begin, NOW.plusSeconds(60), "ann", "disks", begin));
         SilenceRequests member = first.silences.caller();
 
@@ -285,7 +287,7 @@ class SilenceVerticleTest {
     @Test
     void silenceThatHasRunOutIsExtendedFromNowByANewOne() {
         Instant begin = NOW.minusSeconds(600);
-        store.save(new Silence(
+        store.save(ModelFixtures.silence(
                 "s", List.of(LabelMatcher.equal("node", "n1")), begin, NOW.minusSeconds(60), "ann", "disks", begin));
 
         assertThat(edit("s", "{\"extend\": true, \"for\": \"1h\"}").getInstant("ends_at"))
@@ -303,7 +305,8 @@ class SilenceVerticleTest {
                 LocalTime.NOON,
                 ZoneOffset.UTC,
                 List.of(LabelMatcher.equal("node", "n1")),
-                "");
+                "",
+                null);
         deploy(vertx, Ownership.alone(null), served).replaceWindows(List.of(window), NOW);
         SilenceRequests member = served.silences.caller();
 

@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
+import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Transition;
@@ -46,7 +47,8 @@ class NotificationPlannerTest {
         for (ChangeKind kind : kinds) {
             long revision = transitions.size() + 1;
             List<String> to = kind == ESCALATED ? List.of("pagerduty", "boss@example.org") : List.of();
-            transitions.add(new Transition(life.alert().id(), revision, kind, NOW, Cause.READING, "why", null, to));
+            transitions.add(
+                    ModelFixtures.transition(life.alert().id(), revision, kind, NOW, Cause.READING, "why", null, to));
         }
         return address(life, transitions, routes, CONFIGURED, Set.of());
     }
@@ -167,8 +169,8 @@ class NotificationPlannerTest {
                 OnCallFixtures.onCallSettings(Map.of("mail", "slack"), Map.of(), Map.of()),
                 List.of());
         Life life = heard(firing(), NONE, Set.of("slack"));
-        List<Transition> fired =
-                List.of(new Transition(life.alert().id(), 1, FIRED, NOW, Cause.READING, "why", null, List.of()));
+        List<Transition> fired = List.of(
+                ModelFixtures.transition(life.alert().id(), 1, FIRED, NOW, Cause.READING, "why", null, List.of()));
         Addressing.Addressed plan = address(life, fired, Set.of("log", "slack"), mail, Set.of());
         assertThat(plan.notifications())
                 .extracting(one -> one.receiver() + " " + one.routed())
@@ -193,7 +195,8 @@ class NotificationPlannerTest {
     }
 
     private static List<String> due(Life life, ChangeKind kind, Reason reason, Recipients recipients) {
-        Transition one = new Transition(life.alert().id(), 1, kind, reason, NOW, Cause.READING, "why", null, List.of());
+        Transition one =
+                new Transition(life.alert().id(), 1, kind, reason, NOW, Cause.READING, "why", null, List.of(), null);
         return address(life, List.of(one), Set.of("ann"), recipients, Set.of("phone", "mail")).notifications().stream()
                 .map(n -> n.receiver() + " "
                         + Duration.between(NOW, n.nextAttemptAt()).toSeconds())

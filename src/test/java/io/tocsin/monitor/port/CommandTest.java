@@ -11,7 +11,7 @@ class CommandTest {
     @Test
     void jsonIsThatOfReleasedVersions() {
         assertJson(
-                new Command.Acknowledge("a-1", "ann", "on it", Duration.ofMillis(90_500), "slack"),
+                PortFixtures.acknowledge("a-1", "ann", "on it", Duration.ofMillis(90_500), "slack"),
                 "{'what':'ack','alert_id':'a-1','acknowledged_by':'ann','ack_message':'on it','ack_for':'90500ms','answered_at':'slack'}");
         assertJson(new Command.Resolve("a-1", "ann", null), "{'what':'resolve','alert_id':'a-1','resolved_by':'ann'}");
         assertJson(
@@ -26,10 +26,10 @@ class CommandTest {
                 new Command.RulesVerdict("main", "a.drl", 3, "broken"),
                 "{'what':'verdict','cluster':'main','file':'a.drl','line':3,'problem':'broken'}");
         assertJson(
-                new Command.MemberProblem("main", "m1/store", "full"),
+                new Command.MemberProblem("main", "m1/store", "full", false),
                 "{'what':'problem','cluster':'main','subject':'m1/store','problem':'full'}");
         assertJson(
-                new Command.Acknowledge("a-1", "bot", "", null, null, true),
+                new Command.Acknowledge("a-1", "bot", "", null, null, true, null),
                 "{'what':'ack','alert_id':'a-1','acknowledged_by':'bot','ack_message':'','auto_ack':true}");
         assertJson(
                 new Command.Acknowledge("a-1", "ann", "", null, null, false, "shop-chat"),

@@ -10,8 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ProblemReportsTest {
-    private static final Command FULL = new Command.MemberProblem("main", "here/store", "the disk is full");
-    private static final Command OVER = new Command.MemberProblem("main", "here/store", null);
+    private static final Command FULL = new Command.MemberProblem("main", "here/store", "the disk is full", false);
+    private static final Command OVER = new Command.MemberProblem("main", "here/store", null, false);
 
     private final List<Command> sent = new ArrayList<>();
     private Future<JsonObject> answer = Future.succeededFuture();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.ChatContract;
 import io.tocsin.fake.FakeChat;
 import io.tocsin.fake.FakePagerDuty;
@@ -81,7 +81,8 @@ class DeliveryTest {
     }
 
     private void deploy(ReceiverSettings settings) {
-        Receiver receiver = TestReceivers.of(settings, ReceiverServices.of(new Connector(vertx), clock::instant));
+        Receiver receiver =
+                TestReceivers.of(settings, ReceiverServices.of(ConnectFixtures.connector(vertx), clock::instant));
         var verticle = DispatchFixtures.dispatchVerticle(
                 settings, receiver, outbox, clock, new SimpleMeterRegistry(), health::add);
         settings.dailyLimit().ifPresent(limit -> verticle.limitedBy(quotas.computeIfAbsent(limit, DailyQuota::new)));
@@ -252,7 +253,8 @@ class DeliveryTest {
     void teamsLosesNoCardInAStorm() {
         FakeChat teams = FakeChat.start(vertx, clock::instant, ChatContract.TEAMS);
         WebhookSettings settings = chat("teams", teams, ChatContract.TEAMS, null);
-        Receiver receiver = TestReceivers.of(settings, ReceiverServices.of(new Connector(vertx), clock::instant));
+        Receiver receiver =
+                TestReceivers.of(settings, ReceiverServices.of(ConnectFixtures.connector(vertx), clock::instant));
         DeliveryThrottle throttle = new DeliveryThrottle(settings.rate());
         for (int i = 0; i < 30; i++) {
             clock.advance(Duration.between(clock.instant(), throttle.nextStartAt(clock.instant())));

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
@@ -46,7 +46,10 @@ class OutageMessagesTest {
 
     private void deploy(SlackSettings settings) {
         ReceiverServices services = NotifyFixtures.receiverServices(
-                new Connector(vertx), clock::instant, FencingCheck.ALWAYS, id -> outbox.progress("slack", id));
+                ConnectFixtures.connector(vertx),
+                clock::instant,
+                FencingCheck.ALWAYS,
+                id -> outbox.progress("slack", id));
         vertx.deployVerticle(DispatchFixtures.dispatchVerticle(
                         settings,
                         TestReceivers.of(settings, services),

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.Slow;
 import io.tocsin.bus.AlertJson;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.fake.Fault;
 import io.tocsin.model.Alert;
@@ -29,6 +29,7 @@ import io.tocsin.store.PostgresServer;
 import io.tocsin.store.SqlStore;
 import io.tocsin.store.SqliteTemplate;
 import io.tocsin.store.Store;
+import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.StoreSettings;
 import io.tocsin.store.Transaction;
 import io.vertx.core.Vertx;
@@ -83,7 +84,7 @@ class StormTest {
             settings = StoreSettings.of(PostgresServer.database(data), data, StoreSettings.DEGRADED_AFTER);
         } else {
             SqliteTemplate.copyTo(data);
-            settings = new StoreSettings(null, data);
+            settings = StoreFixtures.storeSettings(null, data);
         }
         open();
     }
@@ -98,7 +99,7 @@ class StormTest {
         var to = SlackFixtures.slackSettings("slack", Secret.of(slack.url()), "http://127.0.0.1:8626");
         var verticle = DispatchFixtures.dispatchVerticle(
                 to,
-                TestReceivers.of(to, ReceiverServices.of(new Connector(vertx), clock::instant)),
+                TestReceivers.of(to, ReceiverServices.of(ConnectFixtures.connector(vertx), clock::instant)),
                 store.outbox(),
                 clock,
                 new SimpleMeterRegistry(),
@@ -123,7 +124,7 @@ class StormTest {
                         change,
                         clock.instant()))
                 .toList();
-        store.commit(new Transaction(
+        store.commit(StoreFixtures.transaction(
                         "default",
                         epoch,
                         clock.instant(),
@@ -223,7 +224,7 @@ class StormTest {
                         one.detail(),
                         one.createdAt().plusSeconds(one.alert().node().endsWith("0") ? 0 : 30)))
                 .toList();
-        store.commit(new Transaction(
+        store.commit(StoreFixtures.transaction(
                         "default",
                         epoch,
                         clock.instant(),
@@ -258,7 +259,7 @@ class StormTest {
                         List.of()))
                 .map(one -> one.because(Reason.MAINTENANCE_OVER))
                 .toList();
-        store.commit(new Transaction(
+        store.commit(StoreFixtures.transaction(
                         "default",
                         epoch,
                         clock.instant(),
@@ -370,7 +371,7 @@ class StormTest {
         List<Transaction.Change> changes = notifications.stream()
                 .map(one -> new Transaction.Change(new Life(one.alert(), tracking, List.of()), List.of(), false))
                 .toList();
-        store.commit(new Transaction(
+        store.commit(StoreFixtures.transaction(
                         "default",
                         epoch,
                         clock.instant(),
@@ -529,7 +530,7 @@ class StormTest {
     private void store(Alert alert, Notification... notifications) {
         Life life = new Life(alert, ModelFixtures.tracking(1, List.of(), null, Set.of("slack"), Set.of()), List.of());
         Transaction.Change change = new Transaction.Change(life, List.of(), false);
-        store.commit(new Transaction(
+        store.commit(StoreFixtures.transaction(
                         "default",
                         epoch,
                         clock.instant(),

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tocsin.api.access.AccountsSettings;
 import io.tocsin.api.access.SessionKey;
 import io.tocsin.api.answer.AnswerLinks;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.ChatContract;
 import io.tocsin.fake.FakeChat;
 import io.tocsin.fake.FakePagerDuty;
@@ -83,7 +83,7 @@ class TestMessageVerticleTest {
                         receivers,
                         settings -> TestReceivers.of(
                                 settings,
-                                ReceiverServices.of(new Connector(vertx), () -> SampleNotifications.T0)
+                                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> SampleNotifications.T0)
                                         .answeredAt(notification -> {
                                             if (broken) {
                                                 throw new IllegalStateException("secret");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.FakeSmtp;
 import io.tocsin.fake.FakeTokenEndpoint;
 import io.tocsin.fake.Fault;
@@ -69,7 +69,7 @@ class MailOAuthTest {
         assertThat(config.values().toString() + config.settings()).doesNotContain("SECRETMARK", "PRIVATE KEY");
         return new MailReceiver(
                 (MailSettings) config.settings().receivers().get(1),
-                ReceiverServices.of(new Connector(vertx), () -> now));
+                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> now));
     }
 
     private static DeliveryResult deliver(MailReceiver receiver) {

@@ -3,7 +3,7 @@ package io.tocsin.notify.mail;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.api.TestCertificate;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.FakeSmtp;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
@@ -67,7 +67,7 @@ class MailReceiverTest {
 
     private ReceiverServices services(FencingCheck fence) {
         return NotifyFixtures.receiverServices(
-                new Connector(vertx),
+                ConnectFixtures.connector(vertx),
                 () -> SampleNotifications.T0,
                 fence,
                 id -> CompletableFuture.completedStage(List.of()));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.GreenMailUtil;
 import com.icegreen.greenmail.util.ServerSetup;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
@@ -66,7 +66,7 @@ class MailServerTest {
                         List.of(new Address("Ann, on call", "ann@example.org"), new Address("", "bob@example.org")),
                         "http://127.0.0.1:8626",
                         WordingSettings.BUILT_IN),
-                ReceiverServices.of(new Connector(vertx), () -> SampleNotifications.T0));
+                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> SampleNotifications.T0));
     }
 
     @AfterEach
@@ -149,7 +149,7 @@ class MailServerTest {
         receiver = new MailReceiver(
                 settings,
                 NotifyFixtures.receiverServices(
-                        new Connector(vertx),
+                        ConnectFixtures.connector(vertx),
                         () -> SampleNotifications.T0,
                         FencingCheck.ALWAYS,
                         alertId -> CompletableFuture.completedStage(answers)));

@@ -3,7 +3,7 @@ package io.tocsin.notify.pagerduty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.Fault;
 import io.tocsin.fake.SignedRequest;
@@ -87,7 +87,7 @@ class PagerDutyAnswerVerticleTest {
                                 receiver("others", OTHER, null),
                                 receiver("pagerduty", Secret.of(SignedRequest.SECRET), apiKey),
                                 receiver("more", OTHER, null)),
-                        new IncidentKeys(vertx, store, new Connector(vertx), clock),
+                        new IncidentKeys(vertx, store, ConnectFixtures.connector(vertx), clock),
                         () -> Duration.ZERO,
                         ports.pagerDuty,
                         ports.queries,
@@ -114,7 +114,10 @@ class PagerDutyAnswerVerticleTest {
         Alert alert = SampleNotifications.alert("n1", Severity.CRITICAL, AlertState.FIRING, 1)
                 .in(new Incident(key, List.of(), 0));
         new PagerDutyReceiver(
-                        new Connector(vertx), receiver("pagerduty", OTHER, null), () -> FIRED, FencingCheck.ALWAYS)
+                        ConnectFixtures.connector(vertx),
+                        receiver("pagerduty", OTHER, null),
+                        () -> FIRED,
+                        FencingCheck.ALWAYS)
                 .deliver(SampleNotifications.notification("pagerduty", alert, ChangeKind.FIRED))
                 .await();
     }

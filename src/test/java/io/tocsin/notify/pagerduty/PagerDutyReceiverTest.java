@@ -2,7 +2,7 @@ package io.tocsin.notify.pagerduty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakePagerDuty.State;
 import io.tocsin.fake.Fault;
@@ -49,7 +49,7 @@ class PagerDutyReceiverTest {
 
     private PagerDutyReceiver receiver(Vertx vertx) {
         return new PagerDutyReceiver(
-                new Connector(vertx),
+                ConnectFixtures.connector(vertx),
                 PagerDutyFixtures.pagerDutySettings(
                         "pagerduty", Secret.of(KEY), pagerDuty.url(), "http://127.0.0.1:8626/"),
                 () -> SampleNotifications.T0,
@@ -146,7 +146,7 @@ class PagerDutyReceiverTest {
     void escalationOpensTheIncidentThatAPersonResolvedTooEarly(Vertx vertx) {
         deliver(1, ChangeKind.FIRED);
         receiver = new PagerDutyReceiver(
-                new Connector(vertx),
+                ConnectFixtures.connector(vertx),
                 new PagerDutySettings(
                         "pagerduty",
                         Secret.of(KEY),

@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.Failure;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.FakeTwilio;
 import io.tocsin.fake.SignedRequest;
 import io.tocsin.fake.TwilioWebhooks;
@@ -44,6 +44,7 @@ import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.store.Store;
+import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.Transaction;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -156,7 +157,7 @@ final class PhoneFixture implements AutoCloseable {
     }
 
     private ReceiverServices services() {
-        return ReceiverServices.of(new Connector(vertx), clock::instant)
+        return ReceiverServices.of(ConnectFixtures.connector(vertx), clock::instant)
                 .answeredAt(one -> Optional.of("/answer/" + "t".repeat(85)));
     }
 
@@ -332,7 +333,7 @@ final class PhoneFixture implements AutoCloseable {
                 .map(one -> one.planned(
                         one.state(), null, one.detail(), one.createdAt().plus(due)))
                 .toList();
-        return store.commit(new Transaction(
+        return store.commit(StoreFixtures.transaction(
                         "default",
                         epoch,
                         clock.instant(),

@@ -75,7 +75,9 @@ class SpokenAlertsTest {
 
         assertThat(NotificationText.headline(alert, ZoneOffset.UTC)).isEqualTo(title);
         assertThat(spoken(alert)).isEqualTo("Critical: " + speech + ".");
-        assertThat(title + NotificationText.lines(SampleNotifications.notification("team", alert, ChangeKind.FIRED)))
+        assertThat(title
+                        + NotificationText.lines(
+                                SampleNotifications.notification("team", alert, ChangeKind.FIRED), ZoneOffset.UTC))
                 .contains(name);
     }
 

@@ -3,6 +3,7 @@ package io.tocsin.notify.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.Failure;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.connect.Connector;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.fake.SignedRequest;
@@ -58,7 +59,7 @@ class SlackAnswerVerticleTest {
                 false,
                 false,
                 Map.of());
-        Connector connector = new Connector(vertx);
+        Connector connector = ConnectFixtures.connector(vertx);
         receiver = new SlackAppReceiver(
                 settings,
                 NotifyFixtures.receiverServices(

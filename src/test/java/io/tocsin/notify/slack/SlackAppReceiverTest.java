@@ -2,7 +2,7 @@ package io.tocsin.notify.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.fake.Fault;
 import io.tocsin.model.ChangeKind;
@@ -55,7 +55,7 @@ class SlackAppReceiverTest {
                 SlackFixtures.slackSettings(
                         "slack", null, "http://127.0.0.1:8626", Secret.of(token), channel, slack.api()),
                 NotifyFixtures.receiverServices(
-                        new Connector(vertx),
+                        ConnectFixtures.connector(vertx),
                         () -> SampleNotifications.T0,
                         FencingCheck.ALWAYS,
                         alertId -> CompletableFuture.completedStage(List.copyOf(answers))));

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Circumstance;
@@ -77,7 +77,7 @@ class SlackMentionsTest {
                 .create(
                         (SlackSettings) settings.receivers().get(1),
                         NotifyFixtures.receiverServices(
-                                        new Connector(vertx),
+                                        ConnectFixtures.connector(vertx),
                                         () -> now,
                                         FencingCheck.ALWAYS,
                                         id -> CompletableFuture.completedStage(List.copyOf(progress)))

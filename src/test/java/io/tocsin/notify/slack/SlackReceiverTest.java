@@ -3,7 +3,7 @@ package io.tocsin.notify.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.FreePorts;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.fake.Fault;
 import io.tocsin.model.Alert;
@@ -52,7 +52,7 @@ class SlackReceiverTest {
     private SlackReceiver receiver(Vertx vertx, String url) {
         return new SlackReceiver(
                 SlackFixtures.slackSettings("slack", Secret.of(url), "http://127.0.0.1:8626"),
-                ReceiverServices.of(new Connector(vertx), () -> now));
+                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> now));
     }
 
     @AfterEach
@@ -86,7 +86,7 @@ class SlackReceiverTest {
     void messageNamesAChannelOnlyIfOneIsConfigured(Vertx vertx) {
         fired();
         SlackSettings legacy = SlackFixtures.slackSettings("slack", Secret.of(slack.url()), null, null, "#db", null);
-        receiver = new SlackReceiver(legacy, ReceiverServices.of(new Connector(vertx), () -> now));
+        receiver = new SlackReceiver(legacy, ReceiverServices.of(ConnectFixtures.connector(vertx), () -> now));
         fired();
         assertThat(slack.messages()).extracting(one -> one.getString("channel")).containsExactly(null, "#db");
     }
@@ -245,7 +245,7 @@ class SlackReceiverTest {
         receiver = new SlackReceiver(
                 new SlackSettings(
                         "slack", Secret.of(slack.url()), null, null, null, null, null, wording, false, false, Map.of()),
-                ReceiverServices.of(new Connector(vertx), () -> now));
+                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> now));
         deliver(SampleNotifications.crashingPods().notifications());
         assertThat(blocks(0))
                 .contains(SampleNotifications.crashingPodTitles())

@@ -3,7 +3,7 @@ package io.tocsin.notify.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.Address;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.fake.Fault;
 import io.tocsin.model.Secret;
@@ -59,7 +59,7 @@ class SlackSocketTest {
                 false,
                 false,
                 Map.of());
-        return new SlackSocket(vertx, settings, new Connector(vertx), clock, payload -> {}, pause);
+        return new SlackSocket(vertx, settings, ConnectFixtures.connector(vertx), clock, payload -> {}, pause);
     }
 
     private void connections(int count) {

@@ -2,7 +2,7 @@ package io.tocsin.notify.sms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.ChatContract;
 import io.tocsin.fake.FakeChat;
 import io.tocsin.model.ChangeKind;
@@ -39,7 +39,7 @@ class SmsReceiverTest {
                         Secret.of(gateway.url()),
                         "+43123456",
                         TemplateFixtures.wordingSettings(null, "{{message}}!")),
-                ReceiverServices.of(new Connector(vertx), () -> SampleNotifications.T0));
+                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> SampleNotifications.T0));
     }
 
     private JsonObject sent(Future<DeliveryResult> delivery) throws Exception {

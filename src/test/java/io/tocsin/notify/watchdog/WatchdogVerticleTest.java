@@ -9,7 +9,7 @@ import io.tocsin.bus.Address;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LocalCodec;
 import io.tocsin.bus.TelemetryBatch;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Secret;
 import io.tocsin.platform.clock.ManualClock;
@@ -192,7 +192,10 @@ class WatchdogVerticleTest {
     @Test
     void heartbeatPausesWhilePagesFailAndAnUnreadableOutboxChangesNothing() throws Exception {
         deploy(new WatchdogVerticle(
-                new WatchdogSettings(settings(EVERY).url(), EVERY, true), site(), new Connector(vertx), registry));
+                new WatchdogSettings(settings(EVERY).url(), EVERY, true),
+                site(),
+                ConnectFixtures.connector(vertx),
+                registry));
         await().until(() -> count("sent") == 1);
         passUntil(() -> count("undelivered") >= 1);
         outbox = since -> CompletableFuture.failedStage(new IllegalStateException("away"));
@@ -208,7 +211,7 @@ class WatchdogVerticleTest {
     }
 
     private void start(Duration every) throws Exception {
-        deploy(new WatchdogVerticle(settings(every), site(), new Connector(vertx), registry));
+        deploy(new WatchdogVerticle(settings(every), site(), ConnectFixtures.connector(vertx), registry));
     }
 
     /** Lets time pass whenever a pause or the next interval is waited for. */

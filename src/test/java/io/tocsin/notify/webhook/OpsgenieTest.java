@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.FakeOpsgenie;
 import io.tocsin.fake.Fault;
 import io.tocsin.model.AlertState;
@@ -63,7 +63,8 @@ class OpsgenieTest {
     }
 
     private DeliveryResult deliver(ReceiverSettings settings, Notification one) {
-        DeliveryResult result = TestReceivers.of(settings, ReceiverServices.of(new Connector(vertx), () -> T0))
+        DeliveryResult result = TestReceivers.of(
+                        settings, ReceiverServices.of(ConnectFixtures.connector(vertx), () -> T0))
                 .deliver(one)
                 .await();
         assertThat(result.text()).doesNotContain("SECRETMARK");

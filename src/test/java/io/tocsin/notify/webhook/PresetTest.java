@@ -2,7 +2,7 @@ package io.tocsin.notify.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.ChatContract;
 import io.tocsin.fake.FakeChat;
 import io.tocsin.fake.Fault;
@@ -83,7 +83,7 @@ class PresetTest {
         FakeChat chat = FakeChat.start(vertx, () -> now, ChatContract.TELEGRAM);
         WebhookReceiver receiver = new WebhookReceiver(
                 settings(chat, ChatContract.TELEGRAM, WordingSettings.BUILT_IN),
-                ReceiverServices.of(new Connector(vertx), () -> now));
+                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> now));
         await(receiver.deliver(SampleNotifications.notification("team", "n1", 1, ChangeKind.FIRED)));
 
         assertThat(chat.received().get(0).json().getString("message_thread_id")).isEqualTo("13");
@@ -95,7 +95,7 @@ class PresetTest {
         FakeChat chat = FakeChat.start(vertx, () -> now, contract);
         WebhookReceiver receiver = new WebhookReceiver(
                 settings(chat, contract, WordingSettings.BUILT_IN),
-                ReceiverServices.of(new Connector(vertx), () -> now).answeredAt(new AnswerPaths() {
+                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> now).answeredAt(new AnswerPaths() {
                     @Override
                     public Optional<String> path(Notification told) {
                         return told.alert().open() ? Optional.of("/answer/a_b-c.0f") : Optional.empty();
@@ -151,7 +151,7 @@ class PresetTest {
         WordingSettings wording = TemplateFixtures.wordingSettings("{{message}}", "{{message}}\n{{message}}");
         WebhookReceiver receiver = new WebhookReceiver(
                 settings(chat, contract, wording),
-                ReceiverServices.of(new Connector(vertx), () -> now)
+                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> now)
                         .answeredAt(told -> Optional.of("/answer/" + "a".repeat(90))));
         Alert alert = SampleNotifications.alert(
                 "n1", Severity.CRITICAL, AlertState.FIRING, 1, "disk full ".repeat(300), Map.of());
@@ -167,7 +167,7 @@ class PresetTest {
         FakeChat chat = FakeChat.start(vertx, () -> now, contract);
         WebhookReceiver receiver = new WebhookReceiver(
                 settings(chat, contract, WordingSettings.BUILT_IN),
-                ReceiverServices.of(new Connector(vertx), () -> now));
+                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> now));
         await(receiver.deliver(SampleNotifications.crashingPods()));
         assertThat(chat.last().body()).contains(SampleNotifications.crashingPodTitles());
 
@@ -204,7 +204,7 @@ class PresetTest {
     private WebhookReceiver receiver(FakeChat chat, ChatContract contract, Vertx vertx) {
         return new WebhookReceiver(
                 settings(chat, contract, WordingSettings.BUILT_IN),
-                ReceiverServices.of(new Connector(vertx), () -> now));
+                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> now));
     }
 
     @Test

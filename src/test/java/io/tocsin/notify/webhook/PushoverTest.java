@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.FakePushover;
 import io.tocsin.fake.Fault;
 import io.tocsin.model.Alert;
@@ -89,7 +89,7 @@ class PushoverTest {
                         .findAny()
                         .orElseThrow(),
                 new ReceiverServices(
-                        new Connector(vertx),
+                        ConnectFixtures.connector(vertx),
                         () -> T0,
                         FencingCheck.ALWAYS,
                         id -> CompletableFuture.completedStage(accepted.getOrDefault(id, List.of())),

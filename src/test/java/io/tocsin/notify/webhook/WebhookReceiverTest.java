@@ -2,7 +2,7 @@ package io.tocsin.notify.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.ChatContract;
 import io.tocsin.fake.FakeChat;
 import io.tocsin.fake.Fault;
@@ -69,7 +69,7 @@ class WebhookReceiverTest {
                 Map.of("queue", Secret.of("a \"b\"")),
                 Secret.of(KEY),
                 WordingSettings.BUILT_IN);
-        return new WebhookReceiver(settings, ReceiverServices.of(new Connector(vertx), () -> now));
+        return new WebhookReceiver(settings, ReceiverServices.of(ConnectFixtures.connector(vertx), () -> now));
     }
 
     private static DeliveryResult deliver(WebhookReceiver receiver, Notification notification) throws Exception {

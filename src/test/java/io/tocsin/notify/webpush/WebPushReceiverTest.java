@@ -4,7 +4,7 @@ import static io.tocsin.notify.SampleNotifications.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.connect.Connector;
+import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.FakePushService;
 import io.tocsin.fake.Fault;
 import io.tocsin.model.Alert;
@@ -90,7 +90,7 @@ class WebPushReceiverTest {
         store = new DeviceStore(vertx, documents);
         receiver = new WebPushReceiver(
                 new PushWaySettings("ann", ZoneOffset.UTC, settings),
-                ReceiverServices.of(new Connector(vertx), () -> now).answeredAt(new AnswerPaths() {
+                ReceiverServices.of(ConnectFixtures.connector(vertx), () -> now).answeredAt(new AnswerPaths() {
                     @Override
                     public Optional<String> path(Notification one) {
                         return Optional.of("/answer/token")

@@ -5,6 +5,7 @@ import io.tocsin.collect.metrics.ExportersReader;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.evaluate.parse.RuleFolderListing;
 import io.tocsin.plugin.PluginReader;
+import io.tocsin.store.RetentionSettings;
 import io.tocsin.store.StoreFiles;
 import io.tocsin.store.StoreSettings;
 import java.io.File;
@@ -130,7 +131,12 @@ public final class FileLocations {
     }
 
     StoreSettings store() {
-        return new StoreSettings(onServer() ? null : value("store.url"), data);
+        return new StoreSettings(
+                onServer() ? null : value("store.url"),
+                data,
+                StoreSettings.DEGRADED_AFTER,
+                null,
+                RetentionSettings.DEFAULT);
     }
 
     Path rules() {
