@@ -166,7 +166,7 @@ configuration:
               responder: {list: true, example: [ops], about: values that give the role responder}
               viewer: {list: true, example: ["*"], about: values that give the role viewer}
           teams:
-            about: "values of that claim that give the role responder only for their own alerts, see ./tocsin help operations/teams"
+            about: "values of that claim that give the role responder only for their own alerts, see ./tocsin help operations/users#let-a-team-change-only-its-own-alerts"
             entry: web-team
             names: any
             keys:
@@ -430,7 +430,7 @@ configuration:
           tls:
             type: flag
             about: "with https or tcp: PEM files; servers are always verified. A tcp probe uses TLS if this is set, also to
-              just true. See ./tocsin help reference/probes#certificates"
+              just true. See ./tocsin help guides/certificates"
             include: [tls_client]
       scrape:
         about: Prometheus endpoints that this process scrapes, by the name of the job; see ./tocsin help prometheus#scrape-exporters.

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Gives the same readings to a monitor that is stopped now and then, for a second up to a month, and to one that never stops. They may
- * differ only as {@code docs/operations/restarts.md} says. {@code -Dtocsin.stops.seed} repeats a history.
+ * differ only as {@code docs/reference/reloading.md} says. {@code -Dtocsin.stops.seed} repeats a history.
  */
 @Slow
 class StoppedHistoriesTest {

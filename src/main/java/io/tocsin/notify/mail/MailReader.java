@@ -43,7 +43,7 @@ final class MailReader {
                 && MICROSOFT_365.contains(mail.server().host())) {
             entry.warning(
                     "password",
-                    "Microsoft 365 switches passwords for SMTP off by default at the end of December 2026; replace it by oauth, see ./tocsin help guides/mail-oauth");
+                    "Microsoft 365 switches passwords for SMTP off by default at the end of December 2026; replace it by oauth, see ./tocsin help guides/mail#microsoft-365");
         }
         return mail;
     }

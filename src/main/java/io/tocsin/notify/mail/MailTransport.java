@@ -287,7 +287,7 @@ final class MailTransport {
             return "; an administrator of Microsoft 365 has to switch Authenticated SMTP on for the mailbox";
         }
         if (words.contains("5.7.30 ") || words.contains("basic authentication is")) {
-            return "; Microsoft 365 accepts no passwords for SMTP any more: replace password by oauth, see ./tocsin help guides/mail-oauth";
+            return "; Microsoft 365 accepts no passwords for SMTP any more: replace password by oauth, see ./tocsin help guides/mail#microsoft-365";
         }
         if (words.contains("application-specific password")) {
             return "; Google needs an app password, or oauth in place of password";

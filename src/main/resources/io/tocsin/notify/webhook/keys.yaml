@@ -20,7 +20,7 @@ kinds:
          reads one from a file"}
       groups:
         {list: true, example: ["{alertname}"], otherwise: a message for each alert, about: "with preset alertmanager: the labels
-         by which whole groups are sent; see ./tocsin help reference/alertmanager-webhooks"}
+         by which whole groups are sent; see ./tocsin help guides/webhooks#send-alertmanagers-format"}
       max_alerts: {type: number, default: 0, min: 0, max: 1000000, example: 100, about: "with groups: the most alerts in a message; 0 for all"}
       receiver_name: {example: team/db, otherwise: its name, about: "with groups: the field receiver of messages"}
       ack_topic:

@@ -585,7 +585,7 @@ class BackupCommandsTest {
         assertThat(result.err())
                 .contains(
                         "contains a database of SQLite, and store.url names PostgreSQL",
-                        "./tocsin help operations/move-to-postgresql")
+                        "./tocsin help reference/postgresql#move-from-sqlite")
                 .doesNotContain("SECRETMARK");
     }
 

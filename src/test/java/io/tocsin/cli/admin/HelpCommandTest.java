@@ -41,8 +41,8 @@ class HelpCommandTest {
 
     @Test
     void pathAndTheEndOfASentenceLeadToTheSamePage() {
-        assertThat(List.of("docs/guides/mail-oauth.md", "guides/mail-oauth.md", "guides/mail-oauth."))
-                .allSatisfy(name -> assertThat(cli.run("help", name)).isEqualTo(cli.run("help", "guides/mail-oauth")));
+        assertThat(List.of("docs/guides/on-call.md", "guides/on-call.md", "guides/on-call."))
+                .allSatisfy(name -> assertThat(cli.run("help", name)).isEqualTo(cli.run("help", "guides/on-call")));
         assertThat(new JsonObject(cli.run("help", "guides/mail", "-o", "json").out()).getString("markdown"))
                 .isEqualTo(CodeBlocks.read(Path.of("docs/guides/mail.md")));
     }

@@ -127,7 +127,7 @@ class PushedNodesTest {
     /** The labels before relabelling are those that the source of Alloy gives its targets. */
     @Test
     void exampleForAlloyNamesTheMachineAndTheSite() throws Exception {
-        String guide = Files.readString(Path.of("docs/guides/alloy.md"));
+        String guide = Files.readString(Path.of("docs/guides/remote-write.md"));
         Matcher here = Pattern.compile("target_label = \"(\\w+)\"\\s+replacement += constants.hostname")
                 .matcher(guide);
         Matcher site = Pattern.compile("(?s)address = \"(\\S+)\".*\\[\"__param_target\"]\\s+target_label += \"(\\w+)\"")

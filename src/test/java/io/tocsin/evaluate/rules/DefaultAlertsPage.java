@@ -24,7 +24,7 @@ final class DefaultAlertsPage {
             # Default alerts
 
             These are the alerts that the default rules raise, by their folder in `rules/`. A rule does nothing until its metrics arrive,
-            and `./tocsin targets` shows [which are watched](scraping.md#what-is-watched) on each of your targets. Each name leads to
+            and `./tocsin targets` shows [which are watched](../guides/node-exporter.md#what-is-watched) on each of your targets. Each name leads to
             its runbook. To change a limit, a hold or a severity, write a [limit exception](rules/exceptions.md). Alerts that Tocsin passes on
             from other systems, and those that it raises about itself without a rule, are not listed.
 

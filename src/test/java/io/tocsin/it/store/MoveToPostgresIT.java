@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the script and the command of the manual's page on moving a store, so that a new table or column cannot break them unseen. */
 @Slow
 class MoveToPostgresIT {
-    private static final Path PAGE = PackagedJar.PROJECT.resolve("docs/operations/move-to-postgresql.md");
+    private static final Path PAGE = PackagedJar.PROJECT.resolve("docs/reference/postgresql.md");
     private static final String EXAMPLE_URL = "postgresql://tocsin@db.example.org:5432/tocsin";
     private static final String AWKWARD = "a \"quote\", a 'tick', a \\N and ü 🔥";
 

@@ -141,7 +141,7 @@ public final class RestorePlan {
         if (name.equals(FileLocations.DATABASE) && locations.onServer()) {
             throw new BackupException(
                     backup + " contains a database of SQLite, and store.url names PostgreSQL: see"
-                            + " ./tocsin help operations/move-to-postgresql",
+                            + " ./tocsin help reference/postgresql#move-from-sqlite",
                     null);
         }
         if (locations.of(name).isEmpty()) {

@@ -66,7 +66,7 @@ record Installation(boolean isService, boolean isContainer, Path secrets) {
                 throw Exit.failure(List.of(
                         option + " " + file + ": Tocsin runs as " + user
                                 + " and cannot read it, so it would not start.",
-                        "Name a copy, and make it again at each renewal (./tocsin help guides/lets-encrypt):",
+                        "Name a copy, and make it again at each renewal (./tocsin help operations/reverse-proxy#lets-encrypt):",
                         "  sudo install -D -o " + user + " -m 600 -t " + secrets.toAbsolutePath() + " " + full));
             }
         } catch (IOException notKnown) {
