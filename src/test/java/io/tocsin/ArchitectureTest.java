@@ -356,7 +356,7 @@ class ArchitectureTest {
             cli.rules.replay | store | Transaction ClusterSnapshot             | a replay keeps nothing on disk
             replay | monitor.lane |                              | a replay cannot touch what is evaluated
             monitor.simulate | store | Transaction ClusterSnapshot StoredForm DeliveryPlan DeliveryQueue DeliveryTraits OutageMessage Outcome | a simulated cluster keeps nothing on disk
-            cli    | api   | AccountChanges AccountsSettings HttpSettings Runbooks Manual ManualPage | user, token and check read and change the files of accounts, and check and help read runbooks and the manual as the server does
+            cli    | api   | AccountChanges AccountsSettings HttpSettings NoteResponse Runbooks Manual ManualPage | user, token and check read and change the files of accounts, and check and help read runbooks and the manual as the server does
             scenario | collect | SimulatedTargets Conversion ScrapeSettings MappingSettings | a scenario reads pages as a scrape does, and fetches none
             scenario | monitor.alert | Signal                    | a scenario acknowledges; what that does is the lifecycle's
             """)
@@ -607,6 +607,18 @@ class ArchitectureTest {
                 Map.entry("ConstraintCheck", shown),
                 Map.entry("TraceStep", shown),
                 Map.entry("MemberView", shown),
+                Map.entry("OnCallResponse", shown),
+                Map.entry("PersonResponse", shown),
+                Map.entry("MemberDeliveryStatus", shown),
+                Map.entry("ReceiversResponse$ReceiverStatus", shown),
+                Map.entry("CheckInsResponse$Job", shown),
+                Map.entry("TargetsResponse$TargetStatus", shown),
+                Map.entry("TargetsResponse$QueryRun", shown),
+                Map.entry("NoteResponse", shown),
+                Map.entry("ProblemsResponse$PastAlert", shown),
+                Map.entry("ReportResponse$Person", shown),
+                Map.entry("ReportResponse$InterruptionEntry", shown),
+                Map.entry("ReportResponse$Noise", shown),
                 Map.entry("Announcement", "the keys of the JSON that members of all releases exchange"),
                 Map.entry("Command$Acknowledge", "the keys of the JSON in which a member passes it to the owner"),
                 Map.entry("LaneInputs$Input", "the keys of the JSON with which a lane answers a query"),

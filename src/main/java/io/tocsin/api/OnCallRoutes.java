@@ -4,7 +4,10 @@ import io.tocsin.bus.CommandKeys;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Tokens;
+import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.service.OnCallRequests;
+import io.tocsin.oncall.service.OnCallResponse.NewFeed;
+import io.tocsin.oncall.service.OnCallResponse.TakeoverEntry;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
@@ -12,12 +15,12 @@ import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Supplier;
@@ -114,12 +117,15 @@ final class OnCallRoutes {
         Responses.send(
                 ctx,
                 onCall.takeOver(takeover, caller.scope())
-                        .onSuccess(taken -> caller.auditDetails(taken.getString("rota"), shift(taken))));
+                        .onSuccess(taken -> caller.auditDetails(taken.rota(), shift(taken))));
     }
 
-    private static String shift(JsonObject takeover) {
-        return takeover.getString("person") + " from " + takeover.getString("starts_at") + " to "
-                + takeover.getString("ends_at");
+    private static String shift(TakeoverEntry takeover) {
+        return span(takeover.person(), takeover.startsAt(), takeover.endsAt());
+    }
+
+    private static String span(String person, Instant from, Instant to) {
+        return person + " from " + from + " to " + to;
     }
 
     private void swap(RoutingContext ctx) {
@@ -128,11 +134,9 @@ final class OnCallRoutes {
         JsonObject request = fields.unchecked().put("created_by", caller.actorIn(fields, "created_by"));
         caller.auditDetails(fields.optional("rota", MAX_NAME_LENGTH), caller.detail());
         Responses.send(ctx, onCall.swap(request, caller.scope()).onSuccess(swap -> {
-            JsonArray both = swap.getJsonArray("takeovers");
+            List<TakeoverEntry> both = swap.takeovers();
             caller.auditDetails(
-                    swap.getString("rota"),
-                    shift(both.getJsonObject(0)) + ", " + shift(both.getJsonObject(1)) + ", swap "
-                            + swap.getString("id"));
+                    swap.rota(), shift(both.getFirst()) + ", " + shift(both.getLast()) + ", swap " + swap.id());
         }));
     }
 
@@ -154,10 +158,10 @@ final class OnCallRoutes {
         Caller caller = Caller.of(ctx);
         JsonObject request = fields.unchecked().put("created_by", caller.actorIn(fields, "created_by"));
         caller.auditDetails(fields.optional("person", MAX_NAME_LENGTH), caller.detail());
-        Responses.send(
-                ctx,
-                onCall.addAbsence(request, caller.scope())
-                        .onSuccess(added -> caller.auditDetails(added.getString("id"), shift(added))));
+        Responses.send(ctx, onCall.addAbsence(request, caller.scope()).onSuccess(added -> {
+            Absence absence = added.absence();
+            caller.auditDetails(absence.id(), span(absence.person(), absence.from(), absence.until()));
+        }));
     }
 
     private void previewAbsence(RoutingContext ctx) {
@@ -196,15 +200,11 @@ final class OnCallRoutes {
         String by = caller.actorIn(fields, "created_by");
         Responses.send(
                 ctx, onCall.addFeed(rota, Sha256.hex(token), by, caller.scope()).map(added -> {
-                    caller.auditDetails(added.getString("id"), "for rota " + added.getString("rota"));
-                    String file = URLEncoder.encode(added.getString("rota"), StandardCharsets.UTF_8) + CALENDAR;
+                    caller.auditDetails(added.id(), "for rota " + added.rota());
+                    String file = URLEncoder.encode(added.rota(), StandardCharsets.UTF_8) + CALENDAR;
                     String path = CALENDARS + file + "?token=" + token;
                     String base = link.get();
-                    added.put("path", path);
-                    return base == null
-                            ? added
-                            : added.put(
-                                    "url", (base.endsWith("/") ? base.substring(0, base.length() - 1) : base) + path);
+                    return new NewFeed(added, path, base == null ? null : base.replaceFirst("/$", "") + path);
                 }));
     }
 

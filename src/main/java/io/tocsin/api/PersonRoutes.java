@@ -3,6 +3,7 @@ package io.tocsin.api;
 import io.tocsin.bus.CommandKeys;
 import io.tocsin.model.WayKind;
 import io.tocsin.oncall.service.WayRequests;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
@@ -10,6 +11,7 @@ import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Shows and changes how a person is reached. A person is the account of the same name: people change their own ways, admins those of
@@ -61,7 +63,7 @@ final class PersonRoutes {
     private void show(RoutingContext ctx) {
         String person = person(ctx);
         boolean own = isOwn(Caller.of(ctx), person);
-        Responses.send(ctx, ways.show(person).map(shown -> {
+        Responses.send(ctx, ways.show(person).map(JsonBinder::toJson).map(shown -> {
             if (!own) {
                 PRIVATE.forEach(shown::remove);
             }
@@ -102,7 +104,8 @@ final class PersonRoutes {
                 .secret("code", MAX_TEXT_LENGTH);
         Responses.send(
                 ctx,
-                ways.confirm(person, code).onSuccess(shown -> auditNumber(ctx, person, shown.getString("phone", ""))));
+                ways.confirm(person, code)
+                        .onSuccess(shown -> auditNumber(ctx, person, Objects.toString(shown.phone(), ""))));
     }
 
     private static void auditNumber(RoutingContext ctx, String person, String number) {

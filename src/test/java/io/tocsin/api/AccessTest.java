@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.api.access.AccountChanges;
 import io.tocsin.api.access.Role;
 import io.tocsin.bus.Address;
+import io.tocsin.oncall.service.PersonResponse;
 import io.tocsin.oncall.service.WayRequests;
 import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpRoute;
 import io.vertx.core.Future;
@@ -221,8 +223,8 @@ class AccessTest {
     @Test
     void waysOfAnotherPersonAreChangedAndTheNumberIsSeenByAdminsOnly() throws Exception {
         api.start(accounts.http());
-        InvocationHandler anyPerson = (proxy, method, arguments) -> Future.succeededFuture(
-                JsonObject.of("name", arguments[0], "phone", "+436601234567", "pending_phone", null, "test", null));
+        InvocationHandler anyPerson = (proxy, method, arguments) -> Future.succeededFuture(JsonBinder.fromJson(
+                JsonObject.of("name", arguments[0], "phone", "+436601234567"), PersonResponse.class));
         api.ports.wayRequests.serve(api.vertx.getOrCreateContext(), (WayRequests)
                 Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {WayRequests.class}, anyPerson));
 
@@ -240,7 +242,8 @@ class AccessTest {
             assertThat(request("GET " + path + "ann", token(role))
                             .bodyAsJsonObject()
                             .fieldNames())
-                    .containsOnly("name");
+                    .contains("name")
+                    .doesNotContain("phone", "pending_phone", "test");
         }
         assertThat(request("GET " + path + "ann", token("admin")).bodyAsString())
                 .contains("+43");

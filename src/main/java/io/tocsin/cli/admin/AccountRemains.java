@@ -9,6 +9,10 @@ import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.ServerTimes;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.service.OnCallResponse;
+import io.tocsin.oncall.service.OnCallResponse.RotaEntry;
+import io.tocsin.oncall.service.OnCallResponse.TakeoverEntry;
+import io.tocsin.oncall.service.PersonResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,28 +90,30 @@ final class AccountRemains {
      * @throws io.tocsin.cli.output.Exit if it does not answer, or refuses; what was found until then is kept
      */
     void find(ApiClient api) {
-        JsonNode onCall = api.get("/api/v1/oncall");
+        OnCallResponse onCall = Json.bind(api.get("/api/v1/oncall"), OnCallResponse.class);
         ServerTimes times = api.times();
-        each(onCall, "rotas").filter(rota -> is(rota.path("now"), "person")).forEach(rota -> {
-            String end = times.minute(Json.text(rota.path("now"), "ends_at"));
-            duties.add(name + " is on call now in the rota " + Json.text(rota, "name")
-                    + (end.isEmpty() ? "" : ", until " + end)
-                    + "; let someone else take over with ./tocsin oncall take");
-        });
-        each(onCall, "takeovers")
-                .filter(one -> is(one, "person"))
-                .forEach(one -> duties.add(name + " has an override in the rota " + Json.text(one, "rota") + " from "
-                        + times.minute(Json.text(one, "starts_at")) + " until "
-                        + times.minute(Json.text(one, "ends_at")) + "; ./tocsin oncall end "
-                        + Json.text(one, "id")));
-        each(onCall, "takeovers")
-                .filter(one -> is(one, "created_by") && !is(one, "person"))
-                .forEach(one -> others.add("an override for " + Json.text(one, "person") + " until "
-                        + times.minute(Json.text(one, "ends_at")) + "; ./tocsin oncall end " + Json.text(one, "id")));
-        each(onCall, "feeds")
-                .filter(one -> is(one, "created_by"))
-                .forEach(one -> others.add("a calendar feed of the rota " + Json.text(one, "rota")
-                        + ", which needs no account; ./tocsin oncall feed --revoke " + Json.text(one, "id")));
+        for (RotaEntry rota : onCall.rotas()) {
+            if (name.equals(rota.now().person())) {
+                duties.add(name + " is on call now in the rota " + rota.name()
+                        + (rota.now().endsAt() == null
+                                ? ""
+                                : ", until " + times.minute(rota.now().endsAt()))
+                        + "; let someone else take over with ./tocsin oncall take");
+            }
+        }
+        for (TakeoverEntry one : onCall.takeovers()) {
+            String end = " until " + times.minute(one.endsAt()) + "; ./tocsin oncall end " + one.id();
+            if (name.equals(one.person())) {
+                duties.add(name + " has an override in the rota " + one.rota() + " from " + times.minute(one.startsAt())
+                        + end);
+            } else if (name.equals(one.createdBy())) {
+                others.add("an override for " + one.person() + end);
+            }
+        }
+        onCall.feeds().stream()
+                .filter(one -> name.equals(one.createdBy()))
+                .forEach(one -> others.add("a calendar feed of the rota " + one.rota()
+                        + ", which needs no account; ./tocsin oncall feed --revoke " + one.id()));
         each(api.get("/api/v1/silences"), "silences")
                 .filter(one -> is(one, "created_by") && !Json.text(one, "state").equals("expired"))
                 .forEach(one -> others.add("a silence until " + times.minute(Json.text(one, "ends_at"))
@@ -120,17 +126,17 @@ final class AccountRemains {
         });
         ApiClient.Response ways = api.request(WaysCommand.path(name));
         if (ways.status() != 404) {
-            findChoices(api.document(WaysCommand.path(name), ways));
+            findChoices(Json.bind(api.document(WaysCommand.path(name), ways), PersonResponse.class));
         }
     }
 
-    private void findChoices(JsonNode ways) {
+    private void findChoices(PersonResponse ways) {
         person = true;
-        if (ways.path("phone_chosen").asBoolean()) {
+        if (ways.phoneChosen()) {
             others.add("a confirmed phone number; ./tocsin oncall phone " + name
                     + " --remove, before you remove the entry");
         }
-        if (ways.path("chosen").asBoolean()) {
+        if (ways.chosen()) {
             others.add("a choice of contact methods; ./tocsin oncall ways " + name
                     + " --reset, before you remove the entry");
         }

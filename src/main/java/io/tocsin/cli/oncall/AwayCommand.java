@@ -9,6 +9,12 @@ import io.tocsin.cli.command.Reply;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.ServerTimes;
+import io.tocsin.oncall.Absence;
+import io.tocsin.oncall.service.OnCallResponse.AbsenceEffects;
+import io.tocsin.oncall.service.OnCallResponse.NewAbsence;
+import io.tocsin.oncall.service.OnCallResponse.RotaShift;
+import io.tocsin.oncall.service.OnCallResponse.RowGap;
+import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,45 +65,49 @@ final class AwayCommand extends RemoteCommand {
         if (end != null) {
             String by = ApiClient.encode(actor.name(terminal));
             JsonNode ended = api().delete(ABSENCES + "/" + ApiClient.encode(end) + "?ended_by=" + by);
-            reply.changed(ended, "ended", "the absence of " + Json.text(ended, "person"));
+            reply.changed(
+                    ended,
+                    "ended",
+                    "the absence of " + Json.bind(ended, Absence.class).person());
             return 0;
         }
         ObjectNode body = Json.object().put("until", until).put("created_by", actor.name(terminal));
         Json.putIfSet(body, "from", from);
         Json.putIfSet(body, "person", person);
-        JsonNode absence = api().post(ABSENCES, body, "from", "until", "person");
-        reply.print(absence, List.of(Json.text(absence, "id")), () -> print(absence));
-        warnOfGaps(absence, api().times(), reply);
+        JsonNode sent = api().post(ABSENCES, body, "from", "until", "person");
+        NewAbsence added = Json.bind(sent, NewAbsence.class);
+        AbsenceEffects effects = added.effects();
+        reply.print(sent, List.of(added.absence().id()), () -> print(added.absence(), effects.covers()));
+        warnOfGaps(effects.gaps(), effects.rowGaps(), api().times(), reply);
         return 0;
     }
 
-    private void print(JsonNode absence) {
+    private void print(Absence absence, List<RotaShift> covers) {
         ServerTimes times = api().times();
-        reply.done(Json.text(absence, "person"), "is away " + span(absence, times));
-        for (JsonNode one : absence.path("covers")) {
-            reply.line(Json.text(one, "person") + " is on call in " + Json.text(one, "rota") + " " + span(one, times));
+        reply.done(absence.person(), "is away " + span(absence.from(), absence.until(), times));
+        for (RotaShift one : covers) {
+            reply.line(one.person() + " is on call in " + one.rota() + " " + span(one.startsAt(), one.endsAt(), times));
         }
-        reply.note("to undo it: ./tocsin oncall away --end "
-                + Json.text(absence, "id").replaceAll("-.*", ""));
+        reply.note("to undo it: ./tocsin oncall away --end " + OnCallCommand.shortId(absence.id()));
     }
 
-    /** Warns of the times in a response in which everybody of a rota, or of a row of a routing table, is away. */
-    static void warnOfGaps(JsonNode response, ServerTimes times, Reply reply) {
-        for (JsonNode gap : response.path("gaps")) {
-            reply.warn(gap(gap, "rota", times) + "; add an override with ./tocsin oncall take");
+    /** Warns of the times in which everybody of a rota, or of a row of a routing table, is away. */
+    static void warnOfGaps(List<RotaShift> gaps, List<RowGap> rowGaps, ServerTimes times, Reply reply) {
+        for (RotaShift gap : gaps) {
+            reply.warn(gap(gap.rota(), span(gap.startsAt(), gap.endsAt(), times), gap.person())
+                    + "; add an override with ./tocsin oncall take");
         }
-        for (JsonNode gap : response.path("row_gaps")) {
-            reply.warn(gap(gap, "row", times) + "; name a rota or a further person in that row");
+        for (RowGap gap : rowGaps) {
+            reply.warn(gap(gap.row(), span(gap.startsAt(), gap.endsAt(), times), gap.person())
+                    + "; name a rota or a further person in that row");
         }
     }
 
-    private static String gap(JsonNode gap, String place, ServerTimes times) {
-        return "nobody else is there in " + Json.text(gap, place) + " " + span(gap, times) + ", so "
-                + Json.text(gap, "person") + " is paged although away";
+    private static String gap(String place, String span, String person) {
+        return "nobody else is there in " + place + " " + span + ", so " + person + " is paged although away";
     }
 
-    private static String span(JsonNode one, ServerTimes times) {
-        return "from " + times.minute(Json.text(one, "starts_at")) + " until "
-                + times.minute(Json.text(one, "ends_at"));
+    private static String span(Instant from, Instant until, ServerTimes times) {
+        return "from " + times.minute(from) + " until " + times.minute(until);
     }
 }

@@ -6,6 +6,7 @@ import io.tocsin.cli.command.ActorOption;
 import io.tocsin.cli.command.ApiClient;
 import io.tocsin.cli.command.RemoteCommand;
 import io.tocsin.cli.output.Json;
+import io.tocsin.oncall.service.OnCallResponse.NewFeed;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,11 +44,12 @@ final class FeedCommand extends RemoteCommand {
         }
         ObjectNode body = Json.object().put("created_by", actor.name(terminal));
         Json.putIfSet(body, "rota", rota);
-        JsonNode feed = api().post(FEEDS, body);
-        reply.print(() -> feed, () -> {
-            reply.line(feed.hasNonNull("url") ? Json.text(feed, "url") : api().url() + Json.text(feed, "path"));
+        JsonNode sent = api().post(FEEDS, body);
+        NewFeed made = Json.bind(sent, NewFeed.class);
+        reply.print(() -> sent, () -> {
+            reply.line(made.url() == null ? api().url() + made.path() : made.url());
             reply.note("whoever has this address can read the calendar, until ./tocsin oncall feed --revoke "
-                    + Json.text(feed, "id").replaceAll("-.*", ""));
+                    + OnCallCommand.shortId(made.feed().id()));
         });
         return 0;
     }

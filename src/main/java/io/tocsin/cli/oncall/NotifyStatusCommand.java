@@ -5,6 +5,11 @@ import io.tocsin.cli.command.RemoteCommand;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.Table;
+import io.tocsin.monitor.port.ReceiversResponse;
+import io.tocsin.monitor.port.ReceiversResponse.Attempt;
+import io.tocsin.monitor.port.ReceiversResponse.ReceiverStatus;
+import io.tocsin.monitor.port.ReceiversResponse.State;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** The command {@code notify status}. */
@@ -19,24 +24,21 @@ final class NotifyStatusCommand extends RemoteCommand {
     @Override
     protected int run() {
         JsonNode document = api().get("/api/v1/receivers");
-        boolean failing = false;
+        List<ReceiverStatus> receivers =
+                Json.bind(document, ReceiversResponse.class).receivers();
         Table table = new Table("RECEIVER", "STATE", "WAITING", "GIVEN UP", "LAST", "MEMBER", "RESPONSE");
-        for (JsonNode one : document.path("receivers")) {
-            String state = Json.text(one, "state");
-            failing |= state.equals("failing");
-            JsonNode last = one.path("last_answer");
-            table.row(
-                    Json.text(one, "receiver"),
-                    state,
-                    Json.text(one, "waiting"),
-                    Json.text(one, "given_up"),
-                    last.isObject() ? api().times().minute(Json.text(last, "at")) : "-",
-                    Json.cell(one, "member"),
-                    one.hasNonNull("problem")
-                            ? Json.text(one, "problem")
-                            : last.isObject() ? Json.text(last, "text") : "-");
+        for (ReceiverStatus one : receivers) {
+            Attempt last = one.lastAnswer();
+            table.rowOf(
+                    one.receiver(),
+                    one.state().wire(),
+                    one.waiting(),
+                    one.givenUp(),
+                    last == null ? null : api().times().minute(last.at()),
+                    one.member(),
+                    one.problem() != null || last == null ? one.problem() : last.text());
         }
-        reply.print(document, Json.texts(document.path("receivers"), "receiver"), () -> reply.table(table));
-        return failing ? Exit.NEGATIVE : 0;
+        reply.print(document, receivers.stream().map(ReceiverStatus::receiver).toList(), () -> reply.table(table));
+        return receivers.stream().anyMatch(one -> one.state() == State.FAILING) ? Exit.NEGATIVE : 0;
     }
 }

@@ -9,6 +9,15 @@ import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.ServerTimes;
 import io.tocsin.cli.output.Table;
+import io.tocsin.oncall.Absence;
+import io.tocsin.oncall.service.OnCallResponse;
+import io.tocsin.oncall.service.OnCallResponse.Feed;
+import io.tocsin.oncall.service.OnCallResponse.PersonEntry;
+import io.tocsin.oncall.service.OnCallResponse.RotaEntry;
+import io.tocsin.oncall.service.OnCallResponse.ShiftEntry;
+import io.tocsin.oncall.service.OnCallResponse.TakeoverEntry;
+import io.tocsin.oncall.service.PersonResponse.LastReached;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -40,35 +49,30 @@ public final class OnCallCommand extends RemoteCommand {
 
     @Override
     protected int run() {
-        JsonNode onCall = api().get(PATH);
-        JsonNode rotas = onCall.path("rotas");
-        boolean complete = !rotas.isEmpty();
-        List<String> people = new ArrayList<>();
-        for (JsonNode rota : rotas) {
-            complete &= rota.path("now").path("person").isTextual();
-            people.add(person(rota.path("now")));
-        }
-        reply.print(onCall, people, () -> print(onCall));
-        return complete ? 0 : Exit.NEGATIVE;
+        JsonNode sent = api().get(PATH);
+        OnCallResponse onCall = Json.bind(sent, OnCallResponse.class);
+        List<RotaEntry> rotas = onCall.rotas();
+        reply.print(sent, rotas.stream().map(rota -> person(rota.now())).toList(), () -> print(onCall));
+        return rotas.isEmpty() || rotas.stream().anyMatch(rota -> rota.now().person() == null) ? Exit.NEGATIVE : 0;
     }
 
-    private void print(JsonNode onCall) {
-        if (onCall.path("rotas").isEmpty()) {
+    private void print(OnCallResponse onCall) {
+        if (onCall.rotas().isEmpty()) {
             reply.warn("no rotas; ./tocsin help alerts#on-call-and-escalation says how to add one");
             return;
         }
-        reply.table(rotas(onCall.path("rotas")));
-        for (JsonNode person : onCall.path("people")) {
-            if (person.path("receivers").isEmpty()) {
-                reply.note(Json.text(person, "name") + " has no contact method that works, and is passed over");
+        reply.table(rotas(onCall.rotas()));
+        for (PersonEntry person : onCall.people()) {
+            if (person.receivers().isEmpty()) {
+                reply.note(person.name() + " has no contact method that works, and is passed over");
             }
         }
-        AwayCommand.warnOfGaps(onCall, api().times(), reply);
+        AwayCommand.warnOfGaps(onCall.gaps(), onCall.rowGaps(), api().times(), reply);
         for (Table more : List.of(
-                people(onCall.path("people")),
-                takeovers(onCall.path("takeovers")),
-                absences(onCall.path("absences")),
-                feeds(onCall.path("feeds")))) {
+                people(onCall.people()),
+                takeovers(onCall.takeovers()),
+                absences(onCall.absences()),
+                feeds(onCall.feeds()))) {
             if (!more.isEmpty()) {
                 reply.line("");
                 reply.table(more);
@@ -76,82 +80,75 @@ public final class OnCallCommand extends RemoteCommand {
         }
     }
 
-    private Table rotas(JsonNode rotas) {
+    private Table rotas(List<RotaEntry> rotas) {
         Table table = new Table("ROTA", "NOW", "UNTIL", "NEXT", "UNTIL");
-        for (JsonNode rota : rotas) {
-            JsonNode next = rota.path("next");
-            table.row(
-                    Json.text(rota, "name"),
-                    person(rota.path("now")),
-                    time(rota.path("now"), "ends_at"),
-                    next.isObject() ? person(next) : "-",
-                    time(next, "ends_at"));
+        for (RotaEntry rota : rotas) {
+            ShiftEntry next = rota.next();
+            table.rowOf(
+                    rota.name(),
+                    person(rota.now()),
+                    time(rota.now().endsAt()),
+                    next == null ? null : person(next),
+                    next == null ? null : time(next.endsAt()));
         }
         return table;
     }
 
-    /** A server of an earlier release does not know when a page has reached somebody. */
-    private Table people(JsonNode people) {
+    private Table people(List<PersonEntry> people) {
         Table table = new Table("PERSON", "LAST REACHED", "BY", "UNCONFIRMED TEST PAGE");
-        for (JsonNode one : people) {
-            if (one.has("reached_at")) {
-                boolean reached = one.path("reached_at").isTextual();
-                table.row(
-                        Json.text(one, "name"),
-                        reached ? time(one, "reached_at") : "not yet",
-                        reached ? Json.text(one, "reached_by") : "-",
-                        time(one, "unanswered_test_at"));
-            }
+        for (PersonEntry one : people) {
+            LastReached last = one.reached();
+            table.rowOf(
+                    one.name(),
+                    last.reachedAt() == null ? "not yet" : time(last.reachedAt()),
+                    last.reachedBy(),
+                    time(last.unansweredTestAt()));
         }
         return table;
     }
 
-    private Table takeovers(JsonNode takeovers) {
+    private Table takeovers(List<TakeoverEntry> takeovers) {
         Table table = new Table("TAKEOVER", "ROTA", "PERSON", "FROM", "UNTIL", "BY", "SWAP");
-        for (JsonNode one : takeovers) {
+        for (TakeoverEntry one : takeovers) {
             table.row(
-                    Json.text(one, "id").replaceAll("-.*", ""),
-                    Json.text(one, "rota"),
-                    Json.text(one, "person"),
-                    time(one, "starts_at"),
-                    time(one, "ends_at"),
-                    Json.text(one, "created_by"),
-                    Json.text(one, "swap_id").replaceAll("-.*", ""));
+                    shortId(one.id()),
+                    one.rota(),
+                    one.person(),
+                    time(one.startsAt()),
+                    time(one.endsAt()),
+                    one.createdBy(),
+                    one.swapId() == null ? "" : shortId(one.swapId()));
         }
         return table;
     }
 
-    private Table absences(JsonNode absences) {
+    private Table absences(List<Absence> absences) {
         Table table = new Table("ABSENCE", "PERSON", "FROM", "UNTIL", "BY");
-        for (JsonNode one : absences) {
-            table.row(
-                    Json.text(one, "id").replaceAll("-.*", ""),
-                    Json.text(one, "person"),
-                    time(one, "starts_at"),
-                    time(one, "ends_at"),
-                    Json.text(one, "created_by"));
+        for (Absence one : absences) {
+            table.row(shortId(one.id()), one.person(), time(one.from()), time(one.until()), one.createdBy());
         }
         return table;
     }
 
-    private Table feeds(JsonNode feeds) {
+    private Table feeds(List<Feed> feeds) {
         Table table = new Table("FEED", "ROTA", "CREATED", "BY");
-        for (JsonNode one : feeds) {
-            table.row(
-                    Json.text(one, "id").replaceAll("-.*", ""),
-                    Json.text(one, "rota"),
-                    time(one, "created_at"),
-                    Json.text(one, "created_by"));
+        for (Feed one : feeds) {
+            table.row(shortId(one.id()), one.rota(), time(one.createdAt()), one.createdBy());
         }
         return table;
     }
 
-    private static String person(JsonNode shift) {
-        return shift.path("person").isTextual() ? Json.text(shift, "person") : "(no one)";
+    private static String person(ShiftEntry shift) {
+        return shift.person() != null ? shift.person() : "(no one)";
     }
 
-    private String time(JsonNode shift, String field) {
-        return shift.path(field).isTextual() ? api().times().minute(Json.text(shift, field)) : "-";
+    private String time(Instant at) {
+        return api().times().minute(at);
+    }
+
+    /** The beginning of a UUID, which is enough to name it in a command. */
+    static String shortId(String id) {
+        return id.replaceAll("-.*", "");
     }
 
     /** The command {@code oncall take}. */
@@ -204,12 +201,13 @@ public final class OnCallCommand extends RemoteCommand {
             Json.putIfSet(body, "starts_at", from);
             Json.putIfSet(body, "rota", rota);
             Json.putIfSet(body, "person", person);
-            JsonNode taken = api().post(TAKEOVERS, body, "person", "rota");
+            JsonNode sent = api().post(TAKEOVERS, body, "person", "rota");
+            TakeoverEntry taken = Json.bind(sent, TakeoverEntry.class);
             ServerTimes times = api().times();
-            String shift = "is on call in " + Json.text(taken, "rota")
-                    + (from == null ? "" : " from " + times.minute(Json.text(taken, "starts_at")))
-                    + " until " + times.minute(Json.text(taken, "ends_at"));
-            reply.changed(taken, Json.text(taken, "person"), shift + "  " + Json.text(taken, "id"));
+            String shift = "is on call in " + taken.rota()
+                    + (from == null ? "" : " from " + times.minute(taken.startsAt()))
+                    + " until " + times.minute(taken.endsAt());
+            reply.changed(sent, taken.person(), shift + "  " + taken.id());
             return 0;
         }
 

@@ -131,9 +131,9 @@ public final class PageCommand extends RemoteCommand {
 
     private void printDelivery(JsonNode delivery) {
         String receiver = Json.text(delivery, "receiver");
-        if (WaysCommand.isIn(delivery, "sent")) {
+        if (Json.text(delivery, "state").equals("sent")) {
             printOnce("sent to " + receiver);
-        } else if (WaysCommand.isIn(delivery, "failing")) {
+        } else if (Json.text(delivery, "state").equals("failing")) {
             printOnce("not sent to " + receiver + ": " + Json.text(delivery, "error"));
         }
     }

@@ -6,9 +6,13 @@ import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.Table;
 import io.tocsin.model.Text;
+import io.tocsin.oncall.service.PersonResponse;
+import io.tocsin.oncall.service.PersonResponse.Delivery;
+import io.tocsin.oncall.service.PersonResponse.TestResult;
+import io.tocsin.oncall.service.SendResult.State;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -38,17 +42,18 @@ final class RingCommand extends RemoteCommand {
     protected int run() {
         Duration limit = limit(waits, duration, USUAL_WAIT);
         JsonNode begun = api().post(WaysCommand.path(person) + "/test", Json.object());
-        boolean awaits = limit != null && results(begun).stream().anyMatch(RingCommand::asks);
+        boolean awaits = limit != null && results(begun).stream().anyMatch(TestResult::asksForResponse);
         if (limit != null && !awaits) {
             reply.warn(
                     person + " gets no test page, so there is no response to wait for: a page of theirs is unanswered,"
                             + " or none of their own contact methods can respond; see ./tocsin help guides/test-pages");
         }
-        JsonNode shown =
-                awaits ? awaitResponse(begun, limit) : WaysCommand.settled(this, person, begun, RingCommand::results);
+        JsonNode shown = awaits
+                ? awaitResponse(begun, limit)
+                : WaysCommand.settled(this, person, begun, RingCommand::deliveries);
         reply.print(() -> shown.path("test"), () -> reply.table(table(shown)));
-        boolean delivered = !results(shown).isEmpty()
-                && results(shown).stream().allMatch(one -> WaysCommand.isIn(one, "delivered"));
+        boolean delivered =
+                !results(shown).isEmpty() && deliveries(shown).stream().allMatch(one -> one.state() == State.DELIVERED);
         return (limit == null ? delivered : hasResponded(shown)) ? 0 : Exit.NEGATIVE;
     }
 
@@ -72,7 +77,7 @@ final class RingCommand extends RemoteCommand {
             try {
                 JsonNode present = api().get(WaysCommand.path(person));
                 // without its store, the server shows no test
-                shown = present.path("test").isObject() ? present : shown;
+                shown = WaysCommand.bound(present).test() == null ? shown : present;
                 unreachable = null;
             } catch (Exit fault) {
                 // the test is stored, so it outlasts a restart of the server
@@ -90,34 +95,35 @@ final class RingCommand extends RemoteCommand {
 
     private Table table(JsonNode shown) {
         Table table = new Table("METHOD", "RESULT", "ANSWER");
-        for (JsonNode one : results(shown)) {
-            boolean confirmed = one.path("responded_at").isTextual();
+        for (TestResult one : results(shown)) {
+            Delivery delivery = one.delivery();
+            boolean confirmed = one.respondedAt() != null;
             table.row(
-                    WaysCommand.name(one),
-                    confirmed ? "confirmed" : Json.text(one, "state"),
+                    WaysCommand.name(delivery.way(), delivery.receiver()),
+                    confirmed ? "confirmed" : delivery.state().wire(),
                     confirmed
-                            ? "at " + api().times().second(Json.text(one, "responded_at"))
-                            : Json.text(one, "answer"));
+                            ? "at " + api().times().second(one.respondedAt().toString())
+                            : Objects.toString(delivery.answer(), ""));
         }
         return table;
     }
 
-    private static boolean asks(JsonNode result) {
-        return result.path("asks_for_response").asBoolean();
-    }
-
     private static boolean mayStillRespond(JsonNode shown) {
         return !hasResponded(shown)
-                && results(shown).stream().anyMatch(one -> asks(one) && !WaysCommand.isIn(one, "failed"));
+                && results(shown).stream()
+                        .anyMatch(one -> one.asksForResponse() && one.delivery().state() != State.FAILED);
     }
 
     private static boolean hasResponded(JsonNode shown) {
-        return results(shown).stream().anyMatch(one -> one.path("responded_at").isTextual());
+        return results(shown).stream().anyMatch(one -> one.respondedAt() != null);
     }
 
-    private static List<JsonNode> results(JsonNode shown) {
-        List<JsonNode> results = new ArrayList<>();
-        shown.path("test").path("results").forEach(results::add);
-        return results;
+    private static List<TestResult> results(JsonNode shown) {
+        PersonResponse.LastTest test = WaysCommand.bound(shown).test();
+        return test == null ? List.of() : test.results();
+    }
+
+    private static List<Delivery> deliveries(JsonNode shown) {
+        return results(shown).stream().map(TestResult::delivery).toList();
     }
 }

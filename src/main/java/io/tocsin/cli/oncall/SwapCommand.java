@@ -8,6 +8,8 @@ import io.tocsin.cli.command.RemoteCommand;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.ServerTimes;
+import io.tocsin.oncall.service.OnCallResponse.SwapEntry;
+import io.tocsin.oncall.service.OnCallResponse.TakeoverEntry;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,19 +76,19 @@ final class SwapCommand extends RemoteCommand {
         Json.putIfSet(body, "take", take);
         Json.putIfSet(body, "person", person);
         Json.putIfSet(body, "rota", rota);
-        JsonNode swap = api().post(SWAPS, body, "give", "take", "person", "rota");
-        reply.print(swap, List.of(Json.text(swap, "id")), () -> print(swap));
+        JsonNode sent = api().post(SWAPS, body, "give", "take", "person", "rota");
+        SwapEntry swap = Json.bind(sent, SwapEntry.class);
+        reply.print(sent, List.of(swap.id()), () -> print(swap));
         return 0;
     }
 
-    private void print(JsonNode swap) {
+    private void print(SwapEntry swap) {
         ServerTimes times = api().times();
-        reply.done("swapped", "two shifts in " + Json.text(swap, "rota"));
-        for (JsonNode one : swap.path("takeovers")) {
-            reply.line(Json.text(one, "person") + " is on call from " + times.minute(Json.text(one, "starts_at"))
-                    + " until " + times.minute(Json.text(one, "ends_at")));
+        reply.done("swapped", "two shifts in " + swap.rota());
+        for (TakeoverEntry one : swap.takeovers()) {
+            reply.line(one.person() + " is on call from " + times.minute(one.startsAt()) + " until "
+                    + times.minute(one.endsAt()));
         }
-        reply.note("to undo it: ./tocsin oncall swap --undo "
-                + Json.text(swap, "id").replaceAll("-.*", ""));
+        reply.note("to undo it: ./tocsin oncall swap --undo " + OnCallCommand.shortId(swap.id()));
     }
 }

@@ -7,11 +7,17 @@ import io.tocsin.cli.command.RemoteCommand;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.Table;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
+import io.tocsin.oncall.service.PersonResponse;
+import io.tocsin.oncall.service.PersonResponse.ChosenMethod;
+import io.tocsin.oncall.service.PersonResponse.Delivery;
+import io.tocsin.oncall.service.SendResult.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,7 +37,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class WaysCommand extends RemoteCommand {
     private static final Duration POLL = Duration.ofMillis(500);
-    private static final String ANY = "info";
 
     @Parameters(index = "0", paramLabel = "PERSON", description = "A name under oncall.people.")
     private String person;
@@ -63,75 +68,75 @@ public final class WaysCommand extends RemoteCommand {
             throw Exit.failure("--reset: cannot be combined with contact methods, --quiet-hours or --time-zone");
         }
         JsonNode shown = reset ? api().delete(path(person) + "/ways") : api().get(path(person));
-        JsonNode result = changes ? api().post(path(person) + "/ways", choice(shown)) : shown;
+        JsonNode result = changes ? api().post(path(person) + "/ways", choice(bound(shown))) : shown;
         reply.print(() -> result, () -> print(result));
-        return result.path("reachable").asBoolean() ? 0 : Exit.NEGATIVE;
+        return bound(result).reachable() ? 0 : Exit.NEGATIVE;
+    }
+
+    static PersonResponse bound(JsonNode sent) {
+        return Json.bind(sent, PersonResponse.class);
     }
 
     /** What is not given stays as it is. */
-    private ObjectNode choice(JsonNode before) {
+    private ObjectNode choice(PersonResponse before) {
         List<String> ways = new ArrayList<>();
         if (words.isEmpty()) {
-            before.path("ways").forEach(way -> ways.add(Json.text(way, "receiver") + " " + when(way, before)));
+            before.ways().forEach(way -> ways.add(way.receiver() + " " + when(way, before)));
         } else {
             ways.addAll(List.of(String.join(" ", words).split(",")));
         }
         ObjectNode body = Json.object();
         ways.stream().map(String::strip).forEach(body.putArray("ways")::add);
-        String quiet = quietHours == null ? before.path("quiet_hours").textValue() : quietHours;
+        String quiet = quietHours == null ? before.quietHours() : quietHours;
         // without the key, the quiet hours for all would apply; a server without any may not know the word
-        String none = before.path("default_quiet_hours").isTextual() ? "none" : null;
+        String none = before.defaultQuietHours() != null ? "none" : null;
         Json.putIfSet(body, "quiet_hours", quiet == null || quiet.equals("none") ? none : quiet);
         Json.putIfSet(body, "time_zone", zone);
         return body;
     }
 
-    private void print(JsonNode shown) {
+    private void print(JsonNode sent) {
+        PersonResponse shown = bound(sent);
         Table table = new Table("METHOD", "WHEN", "PROBLEM");
-        for (JsonNode way : shown.path("ways")) {
-            table.row(name(way), when(way, shown), way.path("problem").isTextual() ? Json.text(way, "problem") : "-");
+        for (ChosenMethod way : shown.ways()) {
+            table.rowOf(name(way.way(), way.receiver()), when(way, shown), way.problem());
         }
         reply.table(table);
         reply.line("");
         reply.line("quiet hours: "
-                + (shown.path("quiet_hours").isTextual()
-                        ? Json.text(shown, "quiet_hours") + " (" + Json.text(shown, "time_zone") + ")"
-                        : "none"));
-        if (shown.has("phone")) {
-            reply.line("phone: " + (shown.path("phone").isTextual() ? Json.text(shown, "phone") : "none"));
+                + (shown.quietHours() != null ? shown.quietHours() + " (" + shown.timeZone() + ")" : "none"));
+        // only the person and admins get this key
+        if (sent.has("phone")) {
+            reply.line("phone: " + (shown.phone() != null ? shown.phone() : "none"));
         }
         reply.note(
-                shown.path("chosen").asBoolean()
+                shown.chosen()
                         ? "chosen here or on the page; --reset returns to the configuration"
                         : "as in the configuration");
-        if (!shown.path("reachable").asBoolean()) {
+        if (!shown.reachable()) {
             reply.warn("no contact method works, so " + person + " is passed over");
         }
     }
 
     /** {@code sms} for a way, else the name of the receiver. */
-    static String name(JsonNode way) {
-        return Json.text(way, way.path("way").isTextual() ? "way" : "receiver");
+    static String name(String way, String receiver) {
+        return way == null ? receiver : way;
     }
 
     /** As the configuration has it: {@code after 5m every 10m if critical}. */
-    private static String when(JsonNode way, JsonNode person) {
-        Duration after = Duration.ofMillis(way.path("after_ms").asLong());
-        JsonNode every = way.path("every_ms");
-        return (after.isZero() ? "now" : "after " + Text.duration(after))
-                + (every.isNumber() ? " every " + Text.duration(Duration.ofMillis(every.asLong())) : "")
+    private static String when(ChosenMethod way, PersonResponse person) {
+        return (way.after().isZero() ? "now" : "after " + Text.duration(way.after()))
+                + (way.every() == null ? "" : " every " + Text.duration(way.every()))
                 + condition(way, person);
     }
 
     /** The severity of a way; nothing if it takes any alert, as it does by default. */
-    private static String condition(JsonNode way, JsonNode person) {
-        String least = way.path("min_severity").asText(ANY);
-        boolean limited = !least.equals(ANY);
-        for (JsonNode offer : person.path("offered")) {
-            limited |= offer.path("receiver").equals(way.path("receiver"))
-                    && !offer.path("min_severity").asText(ANY).equals(ANY);
-        }
-        return limited ? " if " + least : "";
+    private static String condition(ChosenMethod way, PersonResponse person) {
+        boolean limited = way.minSeverity() != Severity.INFO
+                || person.offered().stream()
+                        .anyMatch(offer ->
+                                offer.receiver().equals(way.receiver()) && offer.minSeverity() != Severity.INFO);
+        return limited ? " if " + way.minSeverity().wire() : "";
     }
 
     /** The command {@code oncall phone}. */
@@ -173,40 +178,40 @@ public final class WaysCommand extends RemoteCommand {
                 JsonNode shown = remove
                         ? api().delete(path)
                         : api().post(path + "/confirm", Json.object().put("code", code), "code");
-                String phone =
-                        shown.path("phone").isTextual() ? "the number " + Json.text(shown, "phone") : "no number";
-                reply.print(() -> shown, () -> reply.done(person, "has " + phone));
+                String phone = bound(shown).phone();
+                reply.print(
+                        () -> shown,
+                        () -> reply.done(person, phone == null ? "has no number" : "has the number " + phone));
                 return 0;
             }
             ObjectNode body = Json.object().put("phone", String.join(" ", number));
             Json.putIfSet(body, "way", call ? "call" : null);
             JsonNode begun = api().post(path, body);
-            JsonNode shown = settled(
-                    this,
-                    person,
-                    begun,
-                    one -> List.of(one.path("pending_phone").path("result")));
-            JsonNode result = shown.path("pending_phone").path("result");
-            if (isIn(result, "failed")) {
-                throw Exit.failure("the code was not delivered: " + Json.text(result, "answer"));
+            JsonNode shown = settled(this, person, begun, Phone::codes);
+            for (Delivery result : codes(shown)) {
+                if (result.state() == State.FAILED) {
+                    throw Exit.failure("the code was not delivered: " + Text.clean(result.answer()));
+                }
             }
             reply.print(
                     () -> shown,
                     () -> reply.done("sent", "a code; confirm with ./tocsin oncall phone " + person + " --code CODE"));
             return 0;
         }
-    }
 
-    /** Whether the result of a message has a state, such as {@code delivered}. */
-    static boolean isIn(JsonNode result, String state) {
-        return result.path("state").asText().equals(state);
+        /** What has become of the code; empty if no number is pending. */
+        private static List<Delivery> codes(JsonNode shown) {
+            return Stream.ofNullable(bound(shown).pendingPhone())
+                    .map(PersonResponse.PendingPhone::result)
+                    .toList();
+        }
     }
 
     /** The person once no message is being sent any more; the server ends that state in time. */
     static JsonNode settled(
-            RemoteCommand command, String person, JsonNode begun, Function<JsonNode, List<JsonNode>> results) {
+            RemoteCommand command, String person, JsonNode begun, Function<JsonNode, List<Delivery>> results) {
         JsonNode shown = begun;
-        while (results.apply(shown).stream().anyMatch(one -> isIn(one, "sending"))) {
+        while (results.apply(shown).stream().anyMatch(one -> one.state() == State.SENDING)) {
             pause();
             shown = command.api().get(path(person));
         }

@@ -6,8 +6,11 @@ import io.tocsin.cli.command.CommandGroup;
 import io.tocsin.cli.command.RemoteCommand;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.Table;
+import io.tocsin.collect.checkin.CheckInState;
+import io.tocsin.collect.checkin.CheckInsResponse;
+import io.tocsin.collect.checkin.CheckInsResponse.Job;
+import io.tocsin.collect.checkin.CheckInsResponse.JobToken;
 import io.tocsin.model.Text;
-import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -34,33 +37,24 @@ public final class CheckInCommand extends CommandGroup {
         @Override
         protected int run() {
             JsonNode document = api().get(PATH);
-            JsonNode jobs = document.path("checkins");
-            return reply.list(document, Json.texts(jobs, "name"), "no check-ins", () -> table(jobs));
+            List<Job> jobs = Json.bind(document, CheckInsResponse.class).checkins();
+            return reply.list(document, jobs.stream().map(Job::name).toList(), "no check-ins", () -> table(jobs));
         }
 
-        private Table table(JsonNode jobs) {
+        private Table table(List<Job> jobs) {
             Table table = new Table("NAME", "STATE", "LAST RUN", "TOOK", "DUE", "NODE", "EXPECTED");
-            for (JsonNode one : jobs) {
-                String state = Json.text(one, "state");
-                table.row(
-                        Json.text(one, "name"),
-                        state.equals("failed") && one.hasNonNull("exit_code")
-                                ? state + " " + one.path("exit_code").asInt()
-                                : state,
-                        minute(one, "ended_at"),
-                        one.hasNonNull("run_ms")
-                                ? Text.duration(
-                                        Duration.ofSeconds(one.path("run_ms").asLong() / 1000))
-                                : "-",
-                        minute(one, "due_at"),
-                        Json.cell(one, "node"),
-                        Json.text(one, "times"));
+            for (Job one : jobs) {
+                boolean hasCode = one.state() == CheckInState.Kind.FAILED && one.exitCode() != null;
+                table.rowOf(
+                        one.name(),
+                        one.state().wire() + (hasCode ? " " + one.exitCode() : ""),
+                        api().times().minute(one.endedAt()),
+                        one.run() == null ? null : Text.duration(one.run().withNanos(0)),
+                        api().times().minute(one.dueAt()),
+                        one.node(),
+                        one.times());
             }
             return table;
-        }
-
-        private String minute(JsonNode job, String field) {
-            return job.hasNonNull(field) ? api().times().minute(Json.text(job, field)) : "-";
         }
     }
 
@@ -101,7 +95,7 @@ public final class CheckInCommand extends CommandGroup {
         @Override
         protected int run() {
             JsonNode made = api().post(PATH + "/" + ApiClient.encode(name) + "/token", Json.object());
-            String token = Json.text(made, "token");
+            String token = Json.bind(made, JobToken.class).token();
             reply.print(
                     made,
                     List.of(token),

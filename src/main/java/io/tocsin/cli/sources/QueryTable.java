@@ -1,10 +1,9 @@
 package io.tocsin.cli.sources;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tocsin.cli.command.Reply;
 import io.tocsin.cli.output.AlertTable;
-import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.Table;
+import io.tocsin.collect.TargetsResponse.QueryRun;
 import io.tocsin.model.Text;
 import java.time.Instant;
 import java.util.List;
@@ -13,18 +12,18 @@ import java.util.List;
 record QueryTable(Reply reply, Instant now) {
     private static final int RESULT = 2;
 
-    void print(List<JsonNode> queries) {
+    void print(List<QueryRun> queries) {
         AlertTable times = new AlertTable(reply.ansi(), now, 0);
         Table table = new Table("QUERY", "SERVER", "RESULT", "RAN", "TOOK", "MEMBER");
-        for (JsonNode one : queries) {
-            boolean ran = one.hasNonNull("last_run");
-            table.row(
-                    Json.text(one, "name"),
-                    Json.text(one, "url"),
+        for (QueryRun one : queries) {
+            boolean ran = one.lastRun() != null;
+            table.rowOf(
+                    one.name(),
+                    one.url(),
                     result(one),
-                    ran ? times.age(Json.text(one, "last_run")) + " ago" : "-",
-                    ran ? Json.text(one, "duration_ms") + "ms" : "-",
-                    Json.cell(one, "member"));
+                    ran ? times.age(one.lastRun().toString()) + " ago" : "-",
+                    ran ? one.durationMs() + "ms" : "-",
+                    one.member());
         }
         reply.table(
                 table,
@@ -32,12 +31,12 @@ record QueryTable(Reply reply, Instant now) {
                         ? reply.ansi().red(cell)
                         : cell);
         queries.stream()
-                .filter(one -> one.hasNonNull("problem"))
-                .forEach(one -> reply.styled(Json.text(one, "name") + ": " + Json.text(one, "problem")));
+                .filter(one -> one.problem() != null)
+                .forEach(one -> reply.line(one.name() + ": " + one.problem()));
     }
 
-    private static String result(JsonNode query) {
-        String state = Json.text(query, "state");
+    private static String result(QueryRun query) {
+        String state = query.state();
         return switch (state) {
             case "ok" -> values(query);
             case "never_matched" -> "has never matched";
@@ -47,13 +46,13 @@ record QueryTable(Reply reply, Instant now) {
     }
 
     /** Such as {@code 3 series, 0.2 to 1.5}. */
-    private static String values(JsonNode query) {
-        String series = query.path("results").asInt() + " series";
-        if (!query.hasNonNull("min")) {
+    private static String values(QueryRun query) {
+        String series = query.results() + " series";
+        if (query.min() == null) {
             return series;
         }
-        String min = Text.number(query.path("min").asDouble());
-        String max = Text.number(query.path("max").asDouble());
+        String min = Text.number(query.min());
+        String max = Text.number(query.max());
         return series + ", " + (min.equals(max) ? min : min + " to " + max);
     }
 }

@@ -6,10 +6,15 @@ import io.tocsin.cli.output.AlertTable;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.Table;
-import java.util.ArrayList;
+import io.tocsin.collect.TargetsResponse;
+import io.tocsin.collect.TargetsResponse.JobProblem;
+import io.tocsin.collect.TargetsResponse.QueryRun;
+import io.tocsin.collect.TargetsResponse.TargetStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 /** The command {@code targets}. */
@@ -27,18 +32,19 @@ public final class TargetsCommand extends RemoteCommand {
     @Override
     protected int run() {
         JsonNode document = api().get("/api/v1/targets");
-        List<JsonNode> targets = new ArrayList<>();
-        document.path("targets").forEach(targets::add);
-        targets.sort(Comparator.comparing(one -> one.path("up").asBoolean(true)));
-        List<JsonNode> queries = new ArrayList<>();
-        document.path("queries").forEach(queries::add);
-        List<String> names = new ArrayList<>(Json.texts(targets, "url"));
-        names.addAll(Json.texts(queries, "name"));
-        reply.print(document, names, () -> print(targets, queries, document.path("problems")));
+        TargetsResponse all = Json.bind(document, TargetsResponse.class);
+        List<TargetStatus> targets = all.targets().stream()
+                .sorted(Comparator.comparing(one -> one.up() == null || one.up()))
+                .toList();
+        List<String> names = Stream.concat(
+                        targets.stream().map(TargetStatus::url),
+                        all.queries().stream().map(QueryRun::name))
+                .toList();
+        reply.print(document, names, () -> print(targets, all.queries(), all.problems()));
         return names.isEmpty() ? Exit.NEGATIVE : 0;
     }
 
-    private void print(List<JsonNode> targets, List<JsonNode> queries, JsonNode problems) {
+    private void print(List<TargetStatus> targets, List<QueryRun> queries, List<JobProblem> problems) {
         if (targets.isEmpty() && queries.isEmpty()) {
             reply.warn("no scrape targets and no queries; add them under collect.scrape or collect.queries");
         }
@@ -57,35 +63,28 @@ public final class TargetsCommand extends RemoteCommand {
             }
             new QueryTable(reply, terminal.clock().instant()).print(queries);
         }
-        for (JsonNode problem : problems) {
-            String job = Json.text(problem, "job");
-            reply.warn((job.isEmpty() ? "" : "job " + job + ": ") + Json.text(problem, "problem"));
+        for (JobProblem problem : problems) {
+            String job = problem.job();
+            reply.warn((job.isEmpty() ? "" : "job " + job + ": ") + problem.problem());
         }
     }
 
-    private Table table(List<JsonNode> targets) {
+    private Table table(List<TargetStatus> targets) {
         AlertTable times = new AlertTable(reply.ansi(), terminal.clock().instant(), 0);
         Table table = new Table(
                 "JOB", "TARGET", "NODE", "STATE", "SCRAPED", "TOOK", "SAMPLES", "WATCHED", "MEMBER", "PROBLEM");
-        for (JsonNode one : targets) {
-            String cluster = Json.text(one, "cluster");
-            String error = Json.text(one, "error");
-            table.row(
-                    Json.text(one, "job"),
-                    Json.text(one, "target"),
-                    (cluster.equals("default") ? "" : cluster + "/") + Json.text(one, "node"),
-                    one.path("up").isNull() ? "new" : one.path("up").asBoolean() ? "up" : "down",
-                    one.hasNonNull("last_scrape") ? times.age(Json.text(one, "last_scrape")) + " ago" : "-",
-                    one.hasNonNull("duration_ms")
-                            ? String.format(
-                                    Locale.ROOT,
-                                    "%.0fms",
-                                    one.path("duration_ms").asDouble())
-                            : "-",
-                    Json.text(one, "samples"),
+        for (TargetStatus one : targets) {
+            table.rowOf(
+                    one.job(),
+                    one.target(),
+                    (one.cluster().equals("default") ? "" : one.cluster() + "/") + one.node(),
+                    one.up() == null ? "new" : one.up() ? "up" : "down",
+                    one.lastScrape() == null ? null : times.age(one.lastScrape().toString()) + " ago",
+                    one.durationMs() == null ? null : String.format(Locale.ROOT, "%.0fms", one.durationMs()),
+                    one.samples(),
                     WatchedList.cell(one),
-                    Json.cell(one, "member"),
-                    error.isEmpty() ? Json.text(one, "problem") : error);
+                    one.member(),
+                    one.error() == null ? Objects.toString(one.problem(), "") : one.error());
         }
         return table;
     }

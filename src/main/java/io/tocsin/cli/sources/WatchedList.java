@@ -1,7 +1,7 @@
 package io.tocsin.cli.sources;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.tocsin.cli.output.Json;
+import io.tocsin.collect.TargetsResponse.TargetStatus;
+import io.tocsin.collect.TargetsResponse.UnwatchedProgram;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Text;
 import java.util.ArrayList;
@@ -14,21 +14,21 @@ final class WatchedList {
     private WatchedList() {}
 
     /** Targets of a job with the same alerts, which are listed once. */
-    private record Alike(String job, JsonNode watched, JsonNode switchedOff) {}
+    private record Alike(String job, List<String> watched, List<String> switchedOff) {}
 
     /** The cell of a target in the table. */
-    static String cell(JsonNode target) {
-        JsonNode watched = target.path("watched");
-        return !watched.isArray() ? "-" : watched.isEmpty() ? "nothing" : Text.counted(watched.size(), "alert");
+    static String cell(TargetStatus target) {
+        List<String> watched = target.watched();
+        return watched == null ? "-" : watched.isEmpty() ? "nothing" : Text.counted(watched.size(), "alert");
     }
 
     /** The lines below the table. */
-    static List<String> lines(List<JsonNode> targets) {
+    static List<String> lines(List<TargetStatus> targets) {
         Map<Alike, List<String>> groups = new LinkedHashMap<>();
-        for (JsonNode one : targets) {
-            if (one.path("watched").isArray()) {
-                Alike alike = new Alike(Json.text(one, "job"), one.path("watched"), one.path("switched_off"));
-                groups.computeIfAbsent(alike, any -> new ArrayList<>()).add(Json.text(one, "target"));
+        for (TargetStatus one : targets) {
+            if (one.watched() != null) {
+                Alike alike = new Alike(one.job(), one.watched(), one.switchedOff());
+                groups.computeIfAbsent(alike, any -> new ArrayList<>()).add(one.target());
             }
         }
         List<String> lines = new ArrayList<>();
@@ -45,30 +45,28 @@ final class WatchedList {
     }
 
     /** A line for each program that runs on some nodes and that nothing watches, below an empty one. */
-    static List<String> unwatched(List<JsonNode> targets) {
-        Map<JsonNode, Map<String, String>> hostsByNode = new LinkedHashMap<>();
-        for (JsonNode target : targets) {
-            String host = Json.text(target, "target").replaceFirst(":\\d+$", "");
-            target.path("unwatched")
+    static List<String> unwatched(List<TargetStatus> targets) {
+        Map<UnwatchedProgram, Map<String, String>> hostsByNode = new LinkedHashMap<>();
+        for (TargetStatus target : targets) {
+            String host = target.target().replaceFirst(":\\d+$", "");
+            target.unwatched()
                     .forEach(program -> hostsByNode
                             .computeIfAbsent(program, any -> new LinkedHashMap<>())
-                            .put(Json.text(target, "node"), host));
+                            .put(target.node(), host));
         }
         List<String> lines = new ArrayList<>(hostsByNode.isEmpty() ? List.of() : List.of(""));
-        hostsByNode.forEach((program, hosts) -> lines.add(Json.text(program, "program") + " runs on "
+        hostsByNode.forEach((program, hosts) -> lines.add(program.program() + " runs on "
                 + Rules.some(List.copyOf(hosts.keySet())) + ", and nothing watches it: "
-                + (program.hasNonNull("setup") ? Json.text(program, "setup") + ", then " : "") + "./tocsin add "
+                + (program.setup() != null ? program.setup() + ", then " : "") + "./tocsin add "
                 + (hosts.size() == 1 ? hosts.values().iterator().next() : "HOST")));
         return lines;
     }
 
-    private static void add(List<String> lines, String heading, JsonNode types) {
+    private static void add(List<String> lines, String heading, List<String> types) {
         if (types.isEmpty()) {
             return;
         }
         lines.add(heading);
-        List<String> names = new ArrayList<>();
-        types.forEach(type -> names.add(type.asText()));
-        lines.add("  " + String.join(", ", names));
+        lines.add("  " + String.join(", ", types));
     }
 }

@@ -3,6 +3,8 @@ package io.tocsin.collect.checkin;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.CollectorContext;
+import io.tocsin.collect.checkin.CheckInsResponse.Job;
+import io.tocsin.collect.checkin.CheckInsResponse.JobToken;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Text;
 import io.tocsin.model.Tokens;
@@ -14,7 +16,6 @@ import io.tocsin.serve.Responses;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
@@ -24,7 +25,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -216,45 +216,40 @@ final class CheckInRoutes {
                         + MINUTE.format(deadline) + "\n";
     }
 
-    private Future<JsonObject> list(RoutingContext ctx) {
+    private Future<CheckInsResponse> list(RoutingContext ctx) {
         return store.read().map(all -> {
             Instant now = collector.now();
-            List<JsonObject> shown = new ArrayList<>();
+            List<Job> shown = new ArrayList<>();
             all.forEach((name, job) -> shown.add(shown(name, job, now)));
-            // the worst first, then by name
-            shown.sort(Comparator.comparing((JsonObject one) -> -CheckInState.Kind.valueOf(
-                            one.getString("state").toUpperCase(Locale.ROOT))
-                    .ordinal()));
-            return new JsonObject().put("checkins", new JsonArray(shown));
+            shown.sort(Comparator.comparing(Job::state).reversed());
+            return new CheckInsResponse(shown);
         });
     }
 
-    private JsonObject shown(String name, CheckIn job, Instant now) {
+    private Job shown(String name, CheckIn job, Instant now) {
         CheckInSettings plan = jobs.plan(name, job);
         CheckInState state = CheckInState.of(name, job, plan, now);
         CheckIn.Results results = job.results();
         List<Duration> runs = results.runs();
-        return new JsonObject()
-                .put("name", name)
-                .put("state", state.kind().wire())
-                .put("message", state.message())
-                .put("times", plan.words())
-                .put(
-                        "parameters",
-                        jobs.isConfigured(name) ? new JsonObject() : job.plan().toJson())
-                .put("node", plan.node())
-                .put("cluster", plan.clusterName())
-                .put("labels", new JsonObject(new TreeMap<String, Object>(plan.labels())))
-                .put("configured", jobs.isConfigured(name))
-                .put("began_at", CheckIn.text(job.beganAt()))
-                .put("ended_at", CheckIn.text(results.endedAt()))
-                .put("succeeded_at", CheckIn.text(results.succeededAt()))
-                .put("exit_code", results.exitCode())
-                .put("run_ms", runs.isEmpty() ? null : runs.get(runs.size() - 1).toMillis())
-                .put("due_at", CheckIn.text(state.dueAt()))
-                .put("deadline", CheckIn.text(state.deadline()))
-                .put("silenced_until", CheckIn.text(jobs.silencedUntil(name, job, now)))
-                .put("output", OpenRuns.joined(results.output(), job.open().log()));
+        return new Job(
+                name,
+                state.kind(),
+                state.message(),
+                plan.words(),
+                jobs.isConfigured(name) ? new JsonObject() : job.plan().toJson(),
+                plan.node(),
+                plan.clusterName(),
+                new TreeMap<>(plan.labels()),
+                jobs.isConfigured(name),
+                job.beganAt(),
+                results.endedAt(),
+                results.succeededAt(),
+                results.exitCode(),
+                runs.isEmpty() ? null : runs.getLast(),
+                state.dueAt(),
+                state.deadline(),
+                jobs.silencedUntil(name, job, now),
+                OpenRuns.joined(results.output(), job.open().log()));
     }
 
     /** The labels of a job as the matchers of an account see them. */
@@ -286,7 +281,7 @@ final class CheckInRoutes {
                 .map(ended -> new JsonObject().put("name", name));
     }
 
-    private Future<JsonObject> newToken(RoutingContext ctx) {
+    private Future<JobToken> newToken(RoutingContext ctx) {
         String name = name(ctx);
         String token = Tokens.encode(Tokens.random(24));
         return jobs.change(name, job -> job == null ? null : job.withToken(Sha256.hex(token)))
@@ -294,7 +289,7 @@ final class CheckInRoutes {
                     if (job == null) {
                         throw unknown(name);
                     }
-                    return new JsonObject().put("name", name).put(TOKEN, token);
+                    return new JobToken(name, token);
                 });
     }
 
@@ -302,7 +297,7 @@ final class CheckInRoutes {
         return HttpFault.notFound("there is no check-in " + name);
     }
 
-    private Handler<RoutingContext> json(Function<RoutingContext, Future<JsonObject>> call) {
+    private <T> Handler<RoutingContext> json(Function<RoutingContext, Future<T>> call) {
         return ctx -> Responses.send(ctx, counted(ctx, () -> call.apply(ctx)));
     }
 

@@ -17,9 +17,9 @@ import java.util.Collections;
  * @param dueAt when the next run is due; null if nothing says so
  * @param deadline until when it may come; null if nothing says so
  */
-record CheckInState(Kind kind, String message, Severity severity, Instant dueAt, Instant deadline) {
+public record CheckInState(Kind kind, String message, Severity severity, Instant dueAt, Instant deadline) {
     /** States of a job; those from {@link #SLOW} on are an alert. */
-    enum Kind implements Wire {
+    public enum Kind implements Wire {
         /** It has never reported. */
         NEW,
         /** Its last run succeeded. */

@@ -1,7 +1,7 @@
 package io.tocsin.collect.query;
 
+import io.tocsin.collect.TargetsResponse.QueryRun;
 import io.tocsin.model.Metric;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -45,19 +45,19 @@ record QueryStatus(State state, Instant at, long tookMs, int results, DoubleSumm
     }
 
     /** @param member {@code host:port} of the member that runs it; null for none, and without a cluster */
-    JsonObject json(QuerySettings query, String member) {
-        return new JsonObject()
-                .put("name", query.name())
-                .put("url", query.server())
-                .put("expr", query.expr())
-                .put("labels", new JsonObject(new TreeMap<String, Object>(query.labels())))
-                .put("state", state.name().toLowerCase(Locale.ROOT))
-                .put("last_run", at == null ? null : at.toString())
-                .put("duration_ms", at == null ? null : tookMs)
-                .put("results", results)
-                .put("min", values.getCount() == 0 ? null : values.getMin())
-                .put("max", values.getCount() == 0 ? null : values.getMax())
-                .put("problem", problem)
-                .put("member", member);
+    QueryRun shown(QuerySettings query, String member) {
+        return new QueryRun(
+                query.name(),
+                query.server(),
+                query.expr(),
+                new TreeMap<>(query.labels()),
+                state.name().toLowerCase(Locale.ROOT),
+                at,
+                at == null ? null : tookMs,
+                results,
+                values.getCount() == 0 ? null : values.getMin(),
+                values.getCount() == 0 ? null : values.getMax(),
+                problem,
+                member);
     }
 }

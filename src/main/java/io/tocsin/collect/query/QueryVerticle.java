@@ -2,6 +2,7 @@ package io.tocsin.collect.query;
 
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.TargetsResponse.QueryRun;
 import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.collect.query.QueryHistory.Stored;
 import io.tocsin.collect.query.QueryStatus.State;
@@ -13,8 +14,8 @@ import io.tocsin.store.DocumentStore;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.json.JsonArray;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -145,15 +146,15 @@ public final class QueryVerticle extends VerticleBase {
     }
 
     /** Every configured query with its last run on this member, for {@code GET /api/v1/targets}. Thread-safe. */
-    public JsonArray list() {
+    public List<QueryRun> list() {
         String why = "no member runs it at present; do all members have it in their configuration?";
-        JsonArray list = new JsonArray();
+        List<QueryRun> list = new ArrayList<>();
         for (QuerySettings query : settings) {
             QueryRunner runner = runners.get(query.name());
             list.add(
                     runner == null
-                            ? QueryStatus.of(State.NOT_RUNNING, why).json(query, null)
-                            : runner.status().json(query, members.self()));
+                            ? QueryStatus.of(State.NOT_RUNNING, why).shown(query, null)
+                            : runner.status().shown(query, members.self()));
         }
         return list;
     }

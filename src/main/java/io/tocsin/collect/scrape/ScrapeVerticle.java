@@ -6,6 +6,9 @@ import io.tocsin.bus.Decoded;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.Stagger;
+import io.tocsin.collect.TargetsResponse;
+import io.tocsin.collect.TargetsResponse.JobProblem;
+import io.tocsin.collect.TargetsResponse.QueryRun;
 import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.ReportedNode;
@@ -22,8 +25,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -67,7 +68,7 @@ public final class ScrapeVerticle extends VerticleBase {
     private final Map<ScrapeTarget, Set<ReportedNode>> otherNodes = new HashMap<>();
 
     private Port<StatusReport> listPort;
-    private Supplier<JsonArray> queries = JsonArray::new;
+    private Supplier<List<QueryRun>> queries = List::of;
     private RuleCoverage watched;
     private String self;
     private Supplier<List<String>> members = List::of;
@@ -126,7 +127,7 @@ public final class ScrapeVerticle extends VerticleBase {
     }
 
     /** Lists the queries of this member beside its targets; the supplier is called on this verticle's context. */
-    public ScrapeVerticle listing(Supplier<JsonArray> queries) {
+    public ScrapeVerticle listing(Supplier<List<QueryRun>> queries) {
         this.queries = queries;
         return this;
     }
@@ -409,21 +410,16 @@ public final class ScrapeVerticle extends VerticleBase {
     }
 
     /** What this member scrapes, and what it cannot find. */
-    private JsonObject own() {
-        JsonArray targets = new JsonArray();
-        scrapers.values().stream()
-                .sorted(Comparator.comparing(scraper -> scraper.target().key()))
-                .forEach(scraper -> targets.add(scraper.status().put("member", self)));
-        JsonArray problems = new JsonArray();
-        for (ScrapeJob job : jobs.values()) {
-            String name = job.settings().job();
-            job.problems()
-                    .forEach(text ->
-                            problems.add(new JsonObject().put("job", name).put("problem", Text.clean(text))));
-        }
-        return new JsonObject()
-                .put("targets", targets)
-                .put("problems", problems)
-                .put("queries", queries.get());
+    private TargetsResponse own() {
+        return new TargetsResponse(
+                scrapers.values().stream()
+                        .sorted(Comparator.comparing(scraper -> scraper.target().key()))
+                        .map(scraper -> scraper.status(self))
+                        .toList(),
+                jobs.values().stream()
+                        .flatMap(job -> job.problems().stream()
+                                .map(text -> new JobProblem(job.settings().job(), Text.clean(text))))
+                        .toList(),
+                queries.get());
     }
 }

@@ -4,8 +4,6 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.RuleCoverage;
 import io.tocsin.model.Telemetry;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,11 +63,8 @@ final class TargetCoverage {
         return result != null && watched.isCurrent(result);
     }
 
-    /** Its fields in the status of the target; they are null until a scrape has succeeded under the rules in force. */
-    JsonObject status() {
-        boolean known = isKnown();
-        return new JsonObject()
-                .put("watched", known ? new JsonArray(result.types()) : null)
-                .put("switched_off", known ? new JsonArray(result.switchedOff()) : null);
+    /** Null until a scrape has succeeded under the rules in force. */
+    RuleCoverage.Result known() {
+        return isKnown() ? result : null;
     }
 }

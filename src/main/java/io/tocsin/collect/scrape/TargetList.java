@@ -1,15 +1,23 @@
 package io.tocsin.collect.scrape;
 
 import io.tocsin.bus.Address;
+import io.tocsin.collect.TargetsResponse;
+import io.tocsin.collect.TargetsResponse.JobProblem;
+import io.tocsin.collect.TargetsResponse.QueryRun;
+import io.tocsin.collect.TargetsResponse.TargetStatus;
 import io.tocsin.collect.metrics.ProgramIndex;
 import io.tocsin.platform.call.StatusReport;
+import io.tocsin.platform.json.JsonBinder;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Answers what all members scrape and query, and which members do not answer in time. */
@@ -19,7 +27,7 @@ final class TargetList implements StatusReport {
     private final EventBus bus;
     private final String self;
     private final Supplier<List<String>> members;
-    private final Supplier<JsonObject> own;
+    private final Supplier<TargetsResponse> own;
     private final Supplier<ProgramIndex> programs;
 
     /**
@@ -33,7 +41,7 @@ final class TargetList implements StatusReport {
             EventBus bus,
             String self,
             Supplier<List<String>> members,
-            Supplier<JsonObject> own,
+            Supplier<TargetsResponse> own,
             Supplier<ProgramIndex> programs) {
         this.bus = bus;
         this.self = self;
@@ -45,56 +53,41 @@ final class TargetList implements StatusReport {
     /** Answers the other members from now on. */
     void serve() {
         if (self != null) {
-            bus.consumer(Address.MEMBER_TARGETS + self, message -> message.reply(own.get()));
+            bus.consumer(Address.MEMBER_TARGETS + self, message -> message.reply(JsonBinder.toJson(own.get())));
         }
     }
 
     @Override
     public Future<JsonObject> get() {
-        JsonObject all = own.get();
+        List<TargetsResponse> parts = new ArrayList<>(List.of(own.get()));
         List<Future<?>> others = new ArrayList<>();
         for (String member : self == null ? List.<String>of() : members.get()) {
             if (!member.equals(self)) {
+                JobProblem away = new JobProblem("", member + " does not respond; its targets are missing here");
                 others.add(bus.<JsonObject>request(Address.MEMBER_TARGETS + member, "", TIMEOUT)
-                        .onSuccess(reply -> add(all, reply.body()))
-                        .onFailure(away -> problems(all)
-                                .add(new JsonObject()
-                                        .put("job", "")
-                                        .put("problem", member + " does not respond; its targets are missing here"))));
+                        .map(reply -> JsonBinder.fromJson(reply.body(), TargetsResponse.class))
+                        .otherwise(new TargetsResponse(List.of(), List.of(away), List.of()))
+                        .map(parts::add));
             }
         }
-        return Future.join(others).transform(any -> {
-            TargetPrograms.dropWatched(all.getJsonArray("targets"), programs.get());
-            return Future.succeededFuture(all);
-        });
+        return Future.join(others).map(_ -> JsonBinder.toJson(merged(parts)));
     }
 
-    /** Adds what another member scrapes. A problem that several members have is listed once. */
-    private static void add(JsonObject all, JsonObject other) {
-        all.getJsonArray("targets").addAll(other.getJsonArray("targets"));
-        other.getJsonArray("queries", new JsonArray()).forEach(query -> addQuery(all, (JsonObject) query));
-        for (Object problem : other.getJsonArray("problems")) {
-            if (!problems(all).contains(problem)) {
-                problems(all).add(problem);
-            }
+    /** A problem that several members have is listed once. Each lists all of its queries; the entry of the one that runs a query counts. */
+    private TargetsResponse merged(List<TargetsResponse> parts) {
+        List<TargetStatus> targets = new ArrayList<>();
+        Set<JobProblem> problems = new LinkedHashSet<>();
+        Map<String, QueryRun> queries = new LinkedHashMap<>();
+        for (TargetsResponse part : parts) {
+            targets.addAll(part.targets());
+            problems.addAll(part.problems());
+            part.queries()
+                    .forEach(one ->
+                            queries.merge(one.name(), one, (known, other) -> other.member() == null ? known : other));
         }
-    }
-
-    /** Each member lists all of its queries; the entry of the one that runs a query counts. */
-    private static void addQuery(JsonObject all, JsonObject query) {
-        JsonArray queries = all.getJsonArray("queries");
-        for (int i = 0; i < queries.size(); i++) {
-            if (queries.getJsonObject(i).getString("name").equals(query.getString("name"))) {
-                if (query.getString("member") != null) {
-                    queries.set(i, query);
-                }
-                return;
-            }
-        }
-        queries.add(query);
-    }
-
-    private static JsonArray problems(JsonObject list) {
-        return list.getJsonArray("problems");
+        return new TargetsResponse(
+                TargetPrograms.dropWatched(targets, programs.get()),
+                List.copyOf(problems),
+                List.copyOf(queries.values()));
     }
 }

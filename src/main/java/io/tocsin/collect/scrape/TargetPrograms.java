@@ -1,11 +1,11 @@
 package io.tocsin.collect.scrape;
 
+import io.tocsin.collect.TargetsResponse.TargetStatus;
+import io.tocsin.collect.TargetsResponse.UnwatchedProgram;
 import io.tocsin.collect.metrics.Program;
 import io.tocsin.collect.metrics.ProgramIndex;
 import io.tocsin.connect.UrlAuthority;
 import io.tocsin.model.Telemetry;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,8 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * Confined to the context of the scraper, except for {@link #found}.
  */
 final class TargetPrograms {
-    private static final String PROGRAMS = "programs";
-    private static final String UNWATCHED = "unwatched";
 
     private final ProgramIndex index;
     private final Set<Program> ofPage = ConcurrentHashMap.newKeySet();
@@ -49,48 +47,42 @@ final class TargetPrograms {
         }
     }
 
-    /** Its fields in the status of the target. Until {@link #dropWatched}, all that runs on the node counts as unwatched. */
-    JsonObject status() {
-        if (running == null) {
-            return new JsonObject().putNull(PROGRAMS).put(UNWATCHED, new JsonArray());
-        }
-        JsonArray unwatched = new JsonArray();
-        running.forEach(one -> unwatched.add(new JsonObject()
-                .put("program", one.program().name())
-                .put("setup", one.hasExporter() ? null : one.program().advice())));
-        return new JsonObject()
-                .put(PROGRAMS, new JsonArray(names(index.shown(ofPage))))
-                .put(UNWATCHED, unwatched);
+    /** The names of the programs that the page is about; null until a scrape has succeeded. */
+    List<String> ofPage() {
+        return running == null ? null : names(index.shown(ofPage));
+    }
+
+    /** All that runs on the node, which counts as unwatched until {@link #dropWatched}. */
+    List<UnwatchedProgram> running() {
+        return running == null
+                ? List.of()
+                : running.stream()
+                        .map(one -> new UnwatchedProgram(
+                                one.program().name(),
+                                one.hasExporter() ? null : one.program().advice()))
+                        .toList();
     }
 
     /** Leaves in the status of each target only the programs that no target of the same node is about. */
-    static void dropWatched(JsonArray statuses, ProgramIndex index) {
-        List<JsonObject> targets = statuses.stream().map(JsonObject.class::cast).toList();
-        Map<List<String>, Set<Object>> watched = new HashMap<>();
-        for (JsonObject target : targets) {
-            programsOf(target, index).forEach(watched.computeIfAbsent(node(target), any -> new HashSet<>())::add);
+    static List<TargetStatus> dropWatched(List<TargetStatus> targets, ProgramIndex index) {
+        Map<List<String>, Set<String>> watched = new HashMap<>();
+        for (TargetStatus target : targets) {
+            watched.computeIfAbsent(node(target), _ -> new HashSet<>()).addAll(programsOf(target, index));
         }
-        for (JsonObject target : targets) {
-            Set<Object> known = watched.get(node(target));
-            // a member of an earlier release has no such field
-            List<Object> left = target.getJsonArray(UNWATCHED, new JsonArray()).stream()
-                    .filter(one -> !known.contains(((JsonObject) one).getString("program")))
-                    .toList();
-            target.put(UNWATCHED, new JsonArray(left));
-        }
+        return targets.stream()
+                .map(target -> target.withoutUnwatched(watched.get(node(target))))
+                .toList();
     }
 
     /** An exporter that has not answered since the start is known by its port, so that its program does not count as unwatched. */
-    private static Iterable<?> programsOf(JsonObject target, ProgramIndex index) {
-        JsonArray programs = target.getJsonArray(PROGRAMS);
-        return programs != null
-                ? programs
-                : names(index.atPort(
-                        UrlAuthority.of(URI.create(target.getString("url"))).port()));
+    private static List<String> programsOf(TargetStatus target, ProgramIndex index) {
+        return target.programs() != null
+                ? target.programs()
+                : names(index.atPort(UrlAuthority.of(URI.create(target.url())).port()));
     }
 
-    private static List<String> node(JsonObject target) {
-        return List.of(target.getString("cluster"), target.getString("node"));
+    private static List<String> node(TargetStatus target) {
+        return List.of(target.cluster(), target.node());
     }
 
     private static List<String> names(List<Program> programs) {

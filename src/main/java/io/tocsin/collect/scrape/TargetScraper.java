@@ -4,6 +4,7 @@ import io.tocsin.bus.Decoded;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.Stagger;
+import io.tocsin.collect.TargetsResponse.TargetStatus;
 import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.ReportedNode;
@@ -17,7 +18,6 @@ import io.tocsin.model.Telemetry;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -444,20 +444,24 @@ final class TargetScraper {
     }
 
     /** The state for people. */
-    JsonObject status() {
-        return new JsonObject()
-                .put("job", job.job())
-                .put("target", target.name())
-                .put("url", target.address().shown())
-                .put("cluster", target.cluster())
-                .put("node", target.node())
-                .put("up", lastScrape == null ? null : error == null)
-                .put("last_scrape", lastScrape == null ? null : lastScrape.toString())
-                .put("duration_ms", lastScrape == null ? null : tookMs)
-                .put("samples", samples)
-                .put("error", error)
-                .put("problem", problem)
-                .mergeIn(coverage.status())
-                .mergeIn(reader.programs().status());
+    TargetStatus status(String member) {
+        var rules = coverage.known();
+        return new TargetStatus(
+                job.job(),
+                target.name(),
+                target.address().shown(),
+                target.cluster(),
+                target.node(),
+                lastScrape == null ? null : error == null,
+                lastScrape,
+                lastScrape == null ? null : tookMs,
+                samples,
+                error,
+                problem,
+                rules == null ? null : rules.types(),
+                rules == null ? null : rules.switchedOff(),
+                reader.programs().ofPage(),
+                reader.programs().running(),
+                member);
     }
 }

@@ -8,11 +8,14 @@ import io.tocsin.model.Silence;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.monitor.port.Query;
+import io.tocsin.monitor.port.ReceiversResponse;
 import io.tocsin.monitor.simulate.PagingRoute;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.oncall.service.OnCallResponse;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.StatusReport;
+import io.tocsin.platform.json.JsonBinder;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -49,7 +52,7 @@ public final class PagingReport implements StatusReport {
 
     private final Queries queries;
     private final StatusReport receivers;
-    private final StatusReport onCall;
+    private final Supplier<Future<OnCallResponse>> onCall;
     private final Supplier<InForce> inForce;
     private final Clock clock;
     private final Map<Map<String, String>, Future<JsonObject>> tested = new HashMap<>();
@@ -80,7 +83,7 @@ public final class PagingReport implements StatusReport {
     public PagingReport(
             Port<Queries> queries,
             StatusReport receivers,
-            StatusReport onCall,
+            Supplier<Future<OnCallResponse>> onCall,
             Supplier<InForce> inForce,
             Clock clock) {
         this.queries = queries.caller(PATIENCE);
@@ -96,13 +99,14 @@ public final class PagingReport implements StatusReport {
         InForce present = inForce.get();
         Future<JsonObject> plain = test(Map.of());
         Future<JsonObject> status = receivers.get();
-        Future<JsonObject> people = onCall.get();
+        Future<OnCallResponse> people = onCall.get();
         return Future.all(plain, status, people)
                 .compose(all -> {
                     List<String> routedBy = plain.result().getJsonArray("routed_by", new JsonArray()).stream()
                             .map(String::valueOf)
                             .toList();
-                    PagingVerdict verdict = new PagingVerdict(status.result(), people.result());
+                    PagingVerdict verdict = new PagingVerdict(
+                            JsonBinder.fromJson(status.result(), ReceiversResponse.class), people.result());
                     forgetOutdatedTests(present, plain.result());
                     return setsInUse(routedBy, present).compose(sets -> judge(sets, routedBy, plain.result(), verdict));
                 })

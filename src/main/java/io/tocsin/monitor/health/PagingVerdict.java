@@ -2,7 +2,9 @@ package io.tocsin.monitor.health;
 
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Text;
+import io.tocsin.monitor.port.ReceiversResponse;
 import io.tocsin.monitor.simulate.PagingRoute;
+import io.tocsin.oncall.service.OnCallResponse;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -35,21 +37,20 @@ final class PagingVerdict {
     private record Tested(Map<String, String> labels, boolean inUse, PagingRoute route, PagingRoute.Fault fault) {}
 
     /** Judges by the documents of {@code GET /api/v1/receivers} and {@code GET /api/v1/oncall}. */
-    PagingVerdict(JsonObject receivers, JsonObject onCall) {
-        receivers.getJsonArray("receivers").stream().map(JsonObject.class::cast).forEach(one -> {
-            String name = one.getString("receiver");
-            if (one.getString("type").equals("log")) {
+    PagingVerdict(ReceiversResponse receivers, OnCallResponse onCall) {
+        receivers.receivers().forEach(one -> {
+            String name = one.receiver();
+            if (one.type().equals("log")) {
                 logs.add(name);
-            } else if (one.getString("problem") != null) {
-                broken.put(name, "fails: " + one.getString("problem"));
-            } else if (one.getString("disconnected") != null) {
-                broken.put(name, "is disconnected: " + one.getString("disconnected"));
+            } else if (one.problem() != null) {
+                broken.put(name, "fails: " + one.problem());
+            } else if (one.disconnected() != null) {
+                broken.put(name, "is disconnected: " + one.disconnected());
             }
         });
-        onCall.getJsonArray("people").stream()
-                .map(JsonObject.class::cast)
-                .filter(one -> one.getString("unanswered_test_at") != null)
-                .forEach(one -> unconfirmed.add(one.getString("name")));
+        onCall.people().stream()
+                .filter(one -> one.reached().unansweredTestAt() != null)
+                .forEach(one -> unconfirmed.add(one.name()));
     }
 
     /** Labels as a test of the routes takes them, such as {@code team=db}. */

@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.tocsin.notify.ReceiverSettings;
-import io.vertx.core.json.JsonObject;
+import io.tocsin.notify.dispatch.MemberDeliveryStatus.ConnectionFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -102,8 +102,9 @@ final class DispatchMeters {
     }
 
     /** The status with what waits, as last counted. */
-    JsonObject status(DeliveryStatus status, ReceiverSettings settings) {
-        return status.json(settings, sends.get() == 1, backlog.get(), oldest.get());
+    MemberDeliveryStatus status(
+            DeliveryStatus status, ReceiverSettings settings, String member, ConnectionFailure disconnected) {
+        return status.report(settings, sends.get() == 1, backlog.get(), oldest.get(), member, disconnected);
     }
 
     /** Counts the result of one notification. */

@@ -9,6 +9,7 @@ import io.tocsin.notify.GroupReceiver;
 import io.tocsin.notify.Receiver;
 import io.tocsin.notify.ReceiverHealth;
 import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.notify.dispatch.MemberDeliveryStatus.ConnectionFailure;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.store.FencedException;
@@ -19,12 +20,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.MessageConsumer;
-import io.vertx.core.json.JsonObject;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -293,8 +294,8 @@ public final class DispatchVerticle extends VerticleBase {
     }
 
     /** How deliveries have gone since the start, and what waits. Any thread. */
-    JsonObject status() {
-        return meters.status(status, settings);
+    MemberDeliveryStatus status(String member, Map<String, ConnectionFailure> disconnected) {
+        return meters.status(status, settings, member, disconnected.get(settings.name()));
     }
 
     @Override

@@ -2,9 +2,16 @@ package io.tocsin.notify.dispatch;
 
 import io.tocsin.bus.Address;
 import io.tocsin.model.WayKind;
+import io.tocsin.monitor.port.ReceiversResponse;
+import io.tocsin.monitor.port.ReceiversResponse.Attempt;
+import io.tocsin.monitor.port.ReceiversResponse.ReceiverStatus;
+import io.tocsin.monitor.port.ReceiversResponse.State;
 import io.tocsin.notify.ReceiverHealth;
+import io.tocsin.notify.dispatch.MemberDeliveryStatus.ConnectionFailure;
+import io.tocsin.notify.dispatch.MemberDeliveryStatus.LastAnswer;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.StatusReport;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.store.Outbox;
 import io.tocsin.store.Outbox.StoredAttempt;
 import io.vertx.core.Future;
@@ -43,14 +50,14 @@ public final class ReceiverStatusVerticle extends VerticleBase {
     private final Port<StatusReport> port;
 
     /** By receiver, the last failed attempt of a connection that this member keeps to its service. */
-    private final Map<String, JsonObject> disconnected = new HashMap<>();
+    private final Map<String, ConnectionFailure> disconnected = new HashMap<>();
 
     private Function<String, Optional<ReceiverHealth>> contactHealth = receiver -> Optional.empty();
 
     private Supplier<CompletionStage<List<StoredAttempt>>> store = () -> CompletableFuture.completedStage(List.of());
 
     /** By receiver, the last answer that the store had when it was read; null while it has to be read. */
-    private volatile Future<Map<String, JsonObject>> stored;
+    private volatile Future<Map<String, Attempt>> stored;
 
     /**
      * For one member.
@@ -102,48 +109,44 @@ public final class ReceiverStatusVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         port.serve(context, this::all);
-        vertx.eventBus()
-                .<JsonObject>localConsumer(
-                        Address.RECEIVER_CONNECTION,
-                        message -> disconnected.compute(
-                                message.body().getString("receiver"),
-                                (receiver, before) -> message.body().containsKey("at") ? message.body() : null));
+        vertx.eventBus().<JsonObject>localConsumer(Address.RECEIVER_CONNECTION, message -> {
+            ConnectionFailure last = JsonBinder.fromJson(message.body(), ConnectionFailure.class);
+            disconnected.put(last.receiver(), last.at() == null ? null : last);
+        });
         return self == null
                 ? Future.succeededFuture()
                 : vertx.eventBus()
-                        .consumer(Address.MEMBER_RECEIVER_STATUS + self, message -> message.reply(own()))
+                        .consumer(
+                                Address.MEMBER_RECEIVER_STATUS + self,
+                                message -> message.reply(JsonBinder.toJsonArray(own())))
                         .completion();
     }
 
-    private JsonArray own() {
-        JsonArray own = new JsonArray();
-        dispatchers.stream()
-                .map(DispatchVerticle::status)
-                .forEach(one -> own.add(
-                        one.put("member", name).put("disconnected", disconnected.get(one.getString("receiver")))));
-        return own;
+    private List<MemberDeliveryStatus> own() {
+        return dispatchers.stream().map(one -> one.status(name, disconnected)).toList();
     }
 
     private Future<JsonObject> all() {
-        List<JsonArray> answers = new ArrayList<>(List.of(own()));
+        List<MemberDeliveryStatus> answers = new ArrayList<>(own());
         List<Future<?>> others = new ArrayList<>();
         for (String member : self == null ? List.<String>of() : members.get()) {
             if (!member.equals(self)) {
                 others.add(vertx.eventBus()
                         .<JsonArray>request(Address.MEMBER_RECEIVER_STATUS + member, "", TIMEOUT)
-                        .onSuccess(reply -> answers.add(reply.body())));
+                        .map(reply ->
+                                answers.addAll(JsonBinder.listFromJson(reply.body(), MemberDeliveryStatus.class))));
             }
         }
-        Future<Map<String, JsonObject>> earlier = storedAnswers()
+        Future<Map<String, Attempt>> earlier = storedAnswers()
                 .timeout(TIMEOUT.getSendTimeout(), TimeUnit.MILLISECONDS)
                 .otherwise(Map.of());
         return Future.join(others)
                 .transform(any -> earlier)
-                .map(known -> new JsonObject().put("receivers", merged(answers, known, contactHealth)));
+                .map(known -> JsonBinder.toJson(new ReceiversResponse(merged(answers, known, contactHealth))));
     }
 
-    private Future<Map<String, JsonObject>> storedAnswers() {
-        Future<Map<String, JsonObject>> read = stored;
+    private Future<Map<String, Attempt>> storedAnswers() {
+        Future<Map<String, Attempt>> read = stored;
         if (read == null || read.failed()) {
             read = Future.fromCompletionStage(store.get(), context).map(ReceiverStatusVerticle::lastAnswers);
             stored = read;
@@ -151,7 +154,7 @@ public final class ReceiverStatusVerticle extends VerticleBase {
         return read;
     }
 
-    private static Map<String, JsonObject> lastAnswers(List<StoredAttempt> attempts) {
+    private static Map<String, Attempt> lastAnswers(List<StoredAttempt> attempts) {
         return attempts.stream()
                 .filter(one -> !one.attempt().outcome().equals("skipped"))
                 .sorted(Comparator.comparing(one -> one.attempt().at()))
@@ -167,82 +170,75 @@ public final class ReceiverStatusVerticle extends VerticleBase {
      * @param answers of this member first, whose configuration gives the order
      * @param stored by receiver, its last answer in the store
      */
-    static JsonArray merged(
-            List<JsonArray> answers,
-            Map<String, JsonObject> stored,
+    static List<ReceiverStatus> merged(
+            List<MemberDeliveryStatus> answers,
+            Map<String, Attempt> stored,
             Function<String, Optional<ReceiverHealth>> contactHealth) {
-        JsonArray merged = new JsonArray();
-        Map<String, List<JsonObject>> byName = answers.stream()
-                .flatMap(JsonArray::stream)
-                .map(JsonObject.class::cast)
-                .collect(Collectors.groupingBy(
-                        one -> one.getString("receiver"), LinkedHashMap::new, Collectors.toList()));
-        for (List<JsonObject> all : byName.values()) {
-            JsonObject own = all.get(0);
-            JsonObject delivering = all.stream()
-                    .filter(one -> one.getBoolean("delivers"))
-                    .findFirst()
-                    .orElse(null);
-            JsonObject shown = (delivering == null ? own.copy().putNull("member") : delivering.copy());
-            shown.remove("delivers");
-            JsonObject answer = latest(all, "last_answer");
-            JsonObject before = stored.get(own.getString("receiver"));
-            boolean restored =
-                    before != null && (answer == null || answer.getInstant("at").isBefore(before.getInstant("at")));
-            answer = restored ? before.copy() : answer == null ? null : answer.copy();
-            // a call that nobody has taken says nothing for or against the contact method
-            boolean unanswered = answer != null
-                    && answer.remove(DeliveryStatus.SERVICE_WORKS) != null
-                    && WayKind.of(own.getString("receiver")).orElse(null) == WayKind.CALL;
-            // nor does a failure before a restart, which may have mended it
-            boolean open =
-                    unanswered || restored && !answer.getString("outcome").equals("sent");
-            String problem = problem(
-                    open ? null : answer,
-                    contactHealth.apply(own.getString("receiver")).orElse(null));
-            if (WayKind.isWay(own.getString("receiver"))
-                    && answer == null
-                    && problem == null
-                    && shown.getLong("waiting") == 0) {
-                continue;
-            }
-            merged.add(shown.put("last_answer", answer)
-                    .put("state", problem != null ? "failing" : answer == null || open ? "unknown" : "ok")
-                    .put("problem", problem)
-                    .put("disconnected", whyDisconnected(latest(all, "disconnected"), answer))
-                    .put(
-                            "given_up",
-                            all.stream()
-                                    .mapToInt(one -> one.getInteger("given_up"))
-                                    .sum())
-                    .put("last_given_up", latest(all, "last_given_up")));
-        }
+        List<ReceiverStatus> merged = new ArrayList<>();
+        answers.stream()
+                .collect(Collectors.groupingBy(MemberDeliveryStatus::receiver, LinkedHashMap::new, Collectors.toList()))
+                .forEach((receiver, all) -> merged.add(merged(
+                        all, stored.get(receiver), contactHealth.apply(receiver).orElse(null))));
+        merged.removeIf(one -> WayKind.isWay(one.receiver())
+                && one.lastAnswer() == null
+                && one.problem() == null
+                && one.waiting() == 0);
         return merged;
     }
 
-    private static JsonObject latest(List<JsonObject> all, String what) {
+    /** The stored answer and the health may be null. */
+    private static ReceiverStatus merged(List<MemberDeliveryStatus> all, Attempt stored, ReceiverHealth health) {
+        MemberDeliveryStatus shown =
+                all.stream().filter(MemberDeliveryStatus::delivers).findFirst().orElse(all.getFirst());
+        LastAnswer last = latest(
+                all, MemberDeliveryStatus::lastAnswer, one -> one.attempt().at());
+        boolean restored =
+                stored != null && (last == null || last.attempt().at().isBefore(stored.at()));
+        Attempt answer = restored ? stored : last == null ? null : last.attempt();
+        // a call that nobody has taken says nothing for or against the contact method
+        boolean unanswered = !restored
+                && last != null
+                && last.serviceWorks()
+                && WayKind.of(shown.receiver()).orElse(null) == WayKind.CALL;
+        // nor does a failure before a restart, which may have mended it
+        boolean open = unanswered || restored && !answer.outcome().equals("sent");
+        String problem = problem(open ? null : answer, health);
+        return new ReceiverStatus(
+                shown.receiver(),
+                shown.type(),
+                shown.waiting(),
+                shown.oldestAt(),
+                answer,
+                all.stream().mapToInt(MemberDeliveryStatus::givenUp).sum(),
+                latest(all, MemberDeliveryStatus::lastGivenUp, Attempt::at),
+                shown.delivers() ? shown.member() : null,
+                whyDisconnected(latest(all, MemberDeliveryStatus::disconnected, ConnectionFailure::at), answer),
+                problem != null ? State.FAILING : answer == null || open ? State.UNKNOWN : State.OK,
+                problem);
+    }
+
+    private static <T> T latest(
+            List<MemberDeliveryStatus> all, Function<MemberDeliveryStatus, T> what, Function<T, Instant> at) {
         return all.stream()
-                .map(one -> one.getJsonObject(what))
+                .map(what)
                 .filter(Objects::nonNull)
-                .max(Comparator.comparing(one -> Instant.parse(one.getString("at"))))
+                .max(Comparator.comparing(at))
                 .orElse(null);
     }
 
     /** The pauses between attempts to connect are long, so a later answer says more. Either argument may be null. */
-    private static String whyDisconnected(JsonObject failure, JsonObject answer) {
-        return failure != null && (answer == null || answer.getInstant("at").isBefore(failure.getInstant("at")))
-                ? failure.getString("text")
-                : null;
+    private static String whyDisconnected(ConnectionFailure failure, Attempt answer) {
+        return failure != null && (answer == null || answer.at().isBefore(failure.at())) ? failure.text() : null;
     }
 
     /** Why a receiver fails; null if nothing says that it does. Either argument may be null. */
-    private static String problem(JsonObject answer, ReceiverHealth health) {
+    private static String problem(Attempt answer, ReceiverHealth health) {
         if (health != null && !health.up()) {
             return health.reason();
         }
-        String outcome = answer == null ? "sent" : answer.getString("outcome");
+        String outcome = answer == null ? "sent" : answer.outcome();
         // each refusal is reported, so a contact method that is up has passed a test since
         boolean over = outcome.equals("sent") || outcome.equals("failed") && health != null;
-        return over ? null : answer.getString("text");
+        return over ? null : answer.text();
     }
 }

@@ -9,13 +9,16 @@ import io.tocsin.oncall.Duty;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.Shift;
+import io.tocsin.oncall.service.OnCallResponse.AbsenceEffects;
+import io.tocsin.oncall.service.OnCallResponse.NewAbsence;
+import io.tocsin.oncall.service.OnCallResponse.RotaShift;
+import io.tocsin.oncall.service.OnCallResponse.RowGap;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.RequestFields;
 import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.store.SharedDocuments;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,7 +104,7 @@ final class Absences {
     }
 
     /** Stores an absence unless the same one is stored, and returns it with who gets the shifts and with the gaps that are left. */
-    Future<JsonObject> add(Absence absence, Instant now) {
+    Future<NewAbsence> add(Absence absence, Instant now) {
         Predicate<Absence> same = one -> one.person().equals(absence.person())
                 && one.until().equals(absence.until())
                 && (one.from().equals(absence.from()) || one.includes(now) && absence.includes(now));
@@ -113,23 +116,22 @@ final class Absences {
                 .compose(all -> all.stream()
                         .filter(same)
                         .findFirst()
-                        .map(stored -> preview(stored)
-                                .map(effects -> JsonBinder.toJson(stored).mergeIn(effects)))
+                        .map(stored -> preview(stored).map(effects -> new NewAbsence(stored, effects)))
                         .orElseGet(() -> Refusals.failed(
                                 Failure.CONFLICT, "there are " + MAX_ABSENCES + " absences already; end some")));
     }
 
     /** Who would get the shifts of an absence, and the gaps that it would leave. Stores nothing. */
-    Future<JsonObject> preview(Absence absence) {
+    Future<AbsenceEffects> preview(Absence absence) {
         return context.executeBlocking(() -> effects(absence));
     }
 
     /** Ends the absence whose id begins with a text, and returns it. */
-    Future<JsonObject> end(String id, Instant now, Function<String, Future<Void>> allowed) {
+    Future<Absence> end(String id, Instant now, Function<String, Future<Void>> allowed) {
         return IdPrefix.find(notEnded(onCall.get().timeOff().absences(), now), Absence::id, id, "absence")
                 .compose(found -> allowed.apply(found.person()).map(found))
                 .compose(found -> change(now, all -> all.replaceAll(one -> one.equals(found) ? one.endedAt(now) : one))
-                        .map(JsonBinder.toJson(found.endedAt(now))));
+                        .map(found.endedAt(now)));
     }
 
     private Future<List<Absence>> change(Instant now, Consumer<List<Absence>> change) {
@@ -155,29 +157,28 @@ final class Absences {
                 .toList();
     }
 
-    /** The absences that have not ended, as the API lists them. */
-    static JsonArray list(Recipients recipients, Instant now) {
-        return JsonBinder.toJsonArray(notEnded(recipients.timeOff().absences(), now));
+    /** The absences that have not ended. */
+    static List<Absence> list(Recipients recipients, Instant now) {
+        return notEnded(recipients.timeOff().absences(), now);
     }
 
-    /** The parts of a time in which somebody who is away is on call in a rota, as the API lists them. Do not call it on an event loop. */
-    static JsonArray gaps(Recipients recipients, Instant from, Instant to) {
-        JsonArray gaps = new JsonArray();
+    /** The parts of a time in which somebody who is away is on call in a rota. Do not call it on an event loop. */
+    static List<RotaShift> gaps(Recipients recipients, Instant from, Instant to) {
+        List<RotaShift> gaps = new ArrayList<>();
         recipients
                 .schedules()
-                .forEach(
-                        (rota, schedule) -> schedule.lastResorts(from, to).forEach(gap -> gaps.add(encode(rota, gap))));
+                .forEach((rota, schedule) ->
+                        schedule.lastResorts(from, to).forEach(gap -> gaps.add(RotaShift.of(rota, gap))));
         return gaps;
     }
 
     /** The same for the rows of routing tables, until the end of each absence. */
-    JsonArray rowGaps(Recipients recipients, Instant now) {
-        return new RowGaps(rows.get(), recipients)
-                .of(notEnded(recipients.timeOff().absences(), now), now);
+    List<RowGap> rowGaps(Recipients recipients, Instant now) {
+        return new RowGaps(rows.get(), recipients).of(list(recipients, now), now);
     }
 
     /** Computes up to a year of shifts. */
-    private JsonObject effects(Absence absence) {
+    private AbsenceEffects effects(Absence absence) {
         Recipients known = onCall.get();
         List<Absence> others = known.timeOff().absences().stream()
                 .filter(one -> !one.equals(absence))
@@ -185,39 +186,24 @@ final class Absences {
         Recipients without = withAbsences(known, others);
         Recipients with = withAbsences(
                 known, Stream.concat(others.stream(), Stream.of(absence)).toList());
-        JsonArray covers = new JsonArray();
-        JsonArray gaps = new JsonArray();
+        List<RotaShift> covers = new ArrayList<>();
+        List<RotaShift> gaps = new ArrayList<>();
         with.schedules().forEach((rota, schedule) -> {
             for (Shift own : without.schedules().get(rota).between(absence.from(), absence.until())) {
                 if (absence.person().equals(own.person())) {
                     schedule.between(own.from(), own.to()).stream()
                             .filter(shift -> !absence.person().equals(shift.person()))
-                            .forEach(shift -> covers.add(encode(rota, shift)));
-                    schedule.lastResorts(own.from(), own.to()).forEach(gap -> gaps.add(encode(rota, gap)));
+                            .forEach(shift -> covers.add(RotaShift.of(rota, shift)));
+                    schedule.lastResorts(own.from(), own.to()).forEach(gap -> gaps.add(RotaShift.of(rota, gap)));
                 }
             }
         });
-        return new JsonObject()
-                .put("covers", covers)
-                .put("gaps", gaps)
-                .put("row_gaps", new RowGaps(rows.get(), with).of(List.of(absence), absence.from()));
+        return new AbsenceEffects(covers, gaps, new RowGaps(rows.get(), with).of(List.of(absence), absence.from()));
     }
 
     private static Recipients withAbsences(Recipients known, List<Absence> absences) {
         return new Recipients(
                 known.receivers(), known.settings(), known.takeovers(), known.failingContacts(), absences);
-    }
-
-    private static JsonObject encode(String rota, Shift shift) {
-        return JsonObject.of(
-                "rota",
-                rota,
-                "person",
-                shift.person(),
-                "starts_at",
-                shift.from().toString(),
-                "ends_at",
-                shift.to().toString());
     }
 
     /**

@@ -1,18 +1,19 @@
 package io.tocsin.oncall.service;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.tocsin.bus.Failure;
 import io.tocsin.membership.IdPrefix;
 import io.tocsin.model.Limit;
 import io.tocsin.oncall.ICalendar;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.Shift;
+import io.tocsin.oncall.service.OnCallResponse.Feed;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.SharedDocuments;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -38,7 +39,6 @@ final class Calendars {
     private static final long STORE_SECONDS = 3;
     private static final String FEEDS = "feeds";
     private static final String EVENTS = "events of ";
-    private static final String HASH = "token_sha256";
 
     private final OnCall onCall;
     private final DocumentStore store;
@@ -48,7 +48,9 @@ final class Calendars {
     /** By rota, the events as they were last stored or read here. */
     private final Map<String, String> published = new ConcurrentHashMap<>();
 
-    private volatile List<JsonObject> feeds = List.of();
+    private volatile List<StoredFeed> feeds = List.of();
+
+    private record StoredFeed(@JsonUnwrapped Feed feed, String tokenSha256) {}
 
     Calendars(OnCall onCall, DocumentStore store, SharedDocuments shared, Context context) {
         this.onCall = onCall;
@@ -62,61 +64,47 @@ final class Calendars {
         feeds = feeds(documents.get(FEEDS));
     }
 
-    private static List<JsonObject> feeds(String document) {
-        return document == null
-                ? List.of()
-                : new JsonArray(document).stream().map(JsonObject.class::cast).toList();
+    private static List<StoredFeed> feeds(String document) {
+        return JsonBinder.decodeList(document, StoredFeed.class);
     }
 
     /** The feeds as the API lists them. */
-    JsonArray list() {
-        return new JsonArray(feeds.stream().map(Calendars::shown).toList());
-    }
-
-    private static JsonObject shown(JsonObject feed) {
-        JsonObject shown = feed.copy();
-        shown.remove(HASH);
-        return shown;
+    List<Feed> list() {
+        return feeds.stream().map(StoredFeed::feed).toList();
     }
 
     /** Whether a rota has a feed with the hash of a token. */
     boolean opens(String rota, String hash) {
-        return feeds.stream()
-                .anyMatch(feed -> feed.getString("rota").equals(rota)
-                        && feed.getString(HASH).equals(hash));
+        return feeds.stream().anyMatch(one -> one.feed.rota().equals(rota) && one.tokenSha256.equals(hash));
     }
 
     /** Stores a feed and returns it as the API lists it. */
-    Future<JsonObject> add(String rota, String hash, String createdBy, Instant now) {
-        JsonObject feed = new JsonObject()
-                .put("id", UUID.randomUUID().toString())
-                .put("rota", rota)
-                .put("created_by", createdBy)
-                .put("created_at", now.truncatedTo(ChronoUnit.SECONDS).toString())
-                .put(HASH, hash);
+    Future<Feed> add(String rota, String hash, String createdBy, Instant now) {
+        Feed shown = new Feed(UUID.randomUUID().toString(), rota, createdBy, now.truncatedTo(ChronoUnit.SECONDS));
+        StoredFeed feed = new StoredFeed(shown, hash);
         return change(all -> {
                     if (all.size() < MAX_FEEDS && !all.contains(feed)) {
                         all.add(feed);
                     }
                 })
                 .compose(all -> all.contains(feed)
-                        ? Future.succeededFuture(shown(feed))
+                        ? Future.succeededFuture(shown)
                         : Refusals.failed(
                                 Failure.CONFLICT, "there are " + MAX_FEEDS + " calendar feeds already; revoke some"));
     }
 
     /** Removes the feed whose id begins with a text, and returns it; {@code allowed} fails for a rota that may not be changed. */
-    Future<JsonObject> revoke(String id, Function<String, Future<Void>> allowed) {
-        return IdPrefix.find(feeds, feed -> feed.getString("id"), id, "calendar feed")
-                .compose(feed -> allowed.apply(feed.getString("rota")).map(feed))
-                .compose(feed -> change(all -> all.remove(feed)).map(shown(feed)));
+    Future<Feed> revoke(String id, Function<String, Future<Void>> allowed) {
+        return IdPrefix.find(feeds, one -> one.feed.id(), id, "calendar feed")
+                .compose(one -> allowed.apply(one.feed.rota()).map(one))
+                .compose(one -> change(all -> all.remove(one)).map(one.feed));
     }
 
-    private Future<List<JsonObject>> change(Consumer<List<JsonObject>> change) {
+    private Future<List<StoredFeed>> change(Consumer<List<StoredFeed>> change) {
         return shared.change(FEEDS, document -> {
-                    List<JsonObject> all = new ArrayList<>(feeds(document));
+                    List<StoredFeed> all = new ArrayList<>(feeds(document));
                     change.accept(all);
-                    return new JsonArray(all).encode();
+                    return JsonBinder.encode(all);
                 })
                 .map(Calendars::feeds);
     }

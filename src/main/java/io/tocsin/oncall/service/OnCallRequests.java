@@ -1,5 +1,11 @@
 package io.tocsin.oncall.service;
 
+import io.tocsin.oncall.Absence;
+import io.tocsin.oncall.service.OnCallResponse.AbsenceEffects;
+import io.tocsin.oncall.service.OnCallResponse.Feed;
+import io.tocsin.oncall.service.OnCallResponse.NewAbsence;
+import io.tocsin.oncall.service.OnCallResponse.SwapEntry;
+import io.tocsin.oncall.service.OnCallResponse.TakeoverEntry;
 import io.tocsin.silence.AccountScope;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -11,18 +17,18 @@ import java.time.Duration;
  * its sender allows the rota.
  */
 public interface OnCallRequests {
-    /** {@code {rotas, people, feeds, takeovers, absences, gaps, row_gaps, holidays}}, with the shifts of the time ahead. */
-    Future<JsonObject> list(Duration ahead);
+    /** The rotas with the shifts of the time ahead, the people, and all that they have entered. */
+    Future<OnCallResponse> list(Duration ahead);
 
     /**
      * Creates a takeover.
      *
      * @param request unchecked: {@code created_by} and the keys of {@link io.tocsin.bus.CommandKeys#TAKEOVER}
      */
-    Future<JsonObject> takeOver(JsonObject request, AccountScope scope);
+    Future<TakeoverEntry> takeOver(JsonObject request, AccountScope scope);
 
     /** Ends a takeover. */
-    Future<JsonObject> endTakeover(String id, AccountScope scope);
+    Future<TakeoverEntry> endTakeover(String id, AccountScope scope);
 
     /**
      * Gives each of two people a shift of the other, by two takeovers of which both or none are stored. It is refused if an override of
@@ -30,24 +36,23 @@ public interface OnCallRequests {
      *
      * @param request unchecked: {@code created_by}, {@code with}, and perhaps {@code person}, {@code rota}, {@code give} and {@code take}
      */
-    Future<JsonObject> swap(JsonObject request, AccountScope scope);
+    Future<SwapEntry> swap(JsonObject request, AccountScope scope);
 
     /** Ends both takeovers of a swap, given the id of one, as long as neither has ended. */
-    Future<JsonObject> undoSwap(String id, AccountScope scope);
+    Future<SwapEntry> undoSwap(String id, AccountScope scope);
 
     /**
-     * Enters an absence. The result has {@code covers}, the shifts that others get, and {@code gaps} and {@code row_gaps}, in which
-     * everybody of a rota or of a row is away.
+     * Enters an absence.
      *
      * @param request unchecked: {@code created_by}, {@code until}, and perhaps {@code person} and {@code from}
      */
-    Future<JsonObject> addAbsence(JsonObject request, AccountScope scope);
+    Future<NewAbsence> addAbsence(JsonObject request, AccountScope scope);
 
-    /** Only {@code covers}, {@code gaps} and {@code row_gaps} of the same request, without entering the absence. */
-    Future<JsonObject> previewAbsence(JsonObject request);
+    /** Only the effects of the same request, without entering the absence. */
+    Future<AbsenceEffects> previewAbsence(JsonObject request);
 
     /** Ends an absence now, or cancels one that has not begun. */
-    Future<JsonObject> endAbsence(String id, AccountScope scope);
+    Future<Absence> endAbsence(String id, AccountScope scope);
 
     /**
      * A rota in the format iCalendar.
@@ -61,8 +66,8 @@ public interface OnCallRequests {
      *
      * @param rota null for the only or the usual one
      */
-    Future<JsonObject> addFeed(String rota, String tokenHash, String by, AccountScope scope);
+    Future<Feed> addFeed(String rota, String tokenHash, String by, AccountScope scope);
 
     /** Ends a feed. */
-    Future<JsonObject> revokeFeed(String id, AccountScope scope);
+    Future<Feed> revokeFeed(String id, AccountScope scope);
 }

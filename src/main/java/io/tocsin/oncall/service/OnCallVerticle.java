@@ -10,14 +10,23 @@ import io.tocsin.model.Text;
 import io.tocsin.model.TimeParser;
 import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.OnCall;
-import io.tocsin.oncall.OnCallSettings.Contact;
+import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.Schedule;
 import io.tocsin.oncall.Shift;
+import io.tocsin.oncall.service.OnCallResponse.AbsenceEffects;
+import io.tocsin.oncall.service.OnCallResponse.ContactEntry;
+import io.tocsin.oncall.service.OnCallResponse.Feed;
+import io.tocsin.oncall.service.OnCallResponse.NewAbsence;
+import io.tocsin.oncall.service.OnCallResponse.PersonEntry;
+import io.tocsin.oncall.service.OnCallResponse.RotaEntry;
+import io.tocsin.oncall.service.OnCallResponse.ShiftEntry;
+import io.tocsin.oncall.service.OnCallResponse.SwapEntry;
+import io.tocsin.oncall.service.OnCallResponse.TakeoverEntry;
+import io.tocsin.oncall.service.PersonResponse.LastReached;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.clock.TimerClock;
-import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.RotaLookup;
@@ -25,7 +34,6 @@ import io.tocsin.store.SharedDocuments;
 import io.tocsin.store.kept.RecordStore;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +42,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -176,7 +185,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     }
 
     @Override
-    public Future<JsonObject> takeOver(JsonObject request, AccountScope scope) {
+    public Future<TakeoverEntry> takeOver(JsonObject request, AccountScope scope) {
         Takeover takeover = new TakeoverRequest(request, onCall.settings(), onCall.get(), times()).read();
         return onCall.takeovers().size() >= MAX_TAKEOVERS
                 ? failed(Failure.CONFLICT, "there are " + MAX_TAKEOVERS + " takeovers already; end some")
@@ -184,17 +193,17 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
                         .compose(allowed -> TakeoverRequest.repeatedBy(takeover, onCall.takeovers())
                                 .map(Future::succeededFuture)
                                 .orElseGet(() -> save(takeover).map(takeover)))
-                        .map(stored -> encode(stored));
+                        .map(TakeoverEntry::of);
     }
 
     @Override
-    public Future<JsonObject> endTakeover(String id, AccountScope scope) {
+    public Future<TakeoverEntry> endTakeover(String id, AccountScope scope) {
         // another member may have created it a moment ago
         return shared.refresh()
                 .compose(fresh -> IdPrefix.find(onCall.takeovers(), Takeover::id, id, "takeover"))
                 .compose(found -> allowed(found.rota(), scope).map(found))
                 .map(this::ended)
-                .compose(ended -> save(ended).map(saved -> encode(ended)));
+                .compose(ended -> save(ended).map(saved -> TakeoverEntry.of(ended)));
     }
 
     /** Fails unless an account is that of a person, or is on every rota and row that the person's absence changes. */
@@ -249,7 +258,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     }
 
     @Override
-    public Future<JsonObject> swap(JsonObject request, AccountScope scope) {
+    public Future<SwapEntry> swap(JsonObject request, AccountScope scope) {
         return shared.refresh().compose(fresh -> {
             Recipients known = onCall.get();
             if (known.takeovers().size() + 2 > MAX_TAKEOVERS) {
@@ -266,7 +275,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     }
 
     /** @param known the takeovers from which the shifts of the swap were computed */
-    private Future<JsonObject> saveUnlessChanged(Swap swap, List<Takeover> known) {
+    private Future<SwapEntry> saveUnlessChanged(Swap swap, List<Takeover> known) {
         Instant now = clock.get();
         Set<Takeover> rivals = swap.rivals(known, now);
         return Future.fromCompletionStage(
@@ -275,14 +284,14 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
                         context)
                 .compose(
                         saved -> saved
-                                ? putInForce(swap.both()).map(inForce -> encode(swap))
+                                ? putInForce(swap.both()).map(inForce -> SwapEntry.of(swap))
                                 : failed(
                                         Failure.CONFLICT,
                                         "someone has just changed one of these shifts, so nothing was swapped; look at the rota again"));
     }
 
     @Override
-    public Future<JsonObject> undoSwap(String id, AccountScope scope) {
+    public Future<SwapEntry> undoSwap(String id, AccountScope scope) {
         return shared.refresh()
                 .compose(fresh ->
                         IdPrefix.find(Swap.among(onCall.takeovers()).entrySet(), Map.Entry::getKey, id, "swap"))
@@ -292,7 +301,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
                         ended(found.getValue().first()), ended(found.getValue().second())))
                 .compose(ended -> Future.fromCompletionStage(store.saveAllIf(ended.both(), any -> true), context)
                         .compose(saved -> putInForce(ended.both()))
-                        .map(inForce -> encode(ended)));
+                        .map(inForce -> SwapEntry.of(ended)));
     }
 
     private Future<Void> save(Takeover takeover) {
@@ -311,128 +320,82 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     }
 
     @Override
-    public Future<JsonObject> addAbsence(JsonObject request, AccountScope scope) {
+    public Future<NewAbsence> addAbsence(JsonObject request, AccountScope scope) {
         Absence absence = absences.read(request, times());
         return allowedPerson(absence.person(), scope).compose(allowed -> absences.add(absence, clock.get()));
     }
 
     @Override
-    public Future<JsonObject> previewAbsence(JsonObject request) {
+    public Future<AbsenceEffects> previewAbsence(JsonObject request) {
         return absences.preview(absences.read(request, times()));
     }
 
     @Override
-    public Future<JsonObject> endAbsence(String id, AccountScope scope) {
+    public Future<Absence> endAbsence(String id, AccountScope scope) {
         return shared.refresh().compose(fresh -> absences.end(id, clock.get(), person -> allowedPerson(person, scope)));
     }
 
     @Override
-    public Future<JsonObject> list(Duration ahead) {
+    public Future<OnCallResponse> list(Duration ahead) {
         return latest().compose(fresh -> vertx.executeBlocking(() -> describe(ahead)));
     }
 
-    private JsonObject describe(Duration ahead) {
+    private OnCallResponse describe(Duration ahead) {
         Instant now = clock.get();
         Recipients recipients = onCall.get();
-        JsonArray rotas = new JsonArray();
-        onCall.settings().rotas().forEach((name, rota) -> rotas.add(encode(rota, recipients, now, ahead)));
-        JsonArray people = new JsonArray();
-        for (String person : recipients.people()) {
-            PersonDocument document = new PersonDocument(shared.inForce().get(PersonDocument.PREFIX + person));
-            people.add(new JsonObject()
-                    .put("name", person)
-                    .put("receivers", receivers(recipients.contacts(person)))
-                    .mergeIn(PersonJson.reached(document)));
-        }
+        OnCallSettings settings = onCall.settings();
         List<Takeover> takeovers = onCall.takeovers();
         Map<String, Swap> swaps = Swap.among(takeovers);
-        return new JsonObject()
-                .put("rotas", rotas)
-                .put("people", people)
-                .put(
-                        "ack_for_ms",
-                        onCall.settings().ackFor() == null
-                                ? null
-                                : onCall.settings().ackFor().toMillis())
-                .put("feeds", calendars.list())
-                .put("absences", Absences.list(recipients, now))
-                .put("gaps", Absences.gaps(recipients, now, now.plus(HORIZON)))
-                .put("row_gaps", absences.rowGaps(recipients, now))
-                .put("holidays", JsonBinder.toJsonArray(onCall.settings().holidays()))
-                .put(
-                        "takeovers",
-                        new JsonArray(takeovers.stream()
-                                .map(one -> swaps.containsKey(one.id())
-                                        ? encode(one)
-                                                .put(
-                                                        "swap_id",
-                                                        swaps.get(one.id()).id())
-                                        : encode(one))
-                                .toList()));
+        return new OnCallResponse(
+                settings.rotas().values().stream()
+                        .map(rota -> describe(rota, recipients, now, now.plus(ahead)))
+                        .toList(),
+                recipients.people().stream()
+                        .map(person -> describe(person, recipients))
+                        .toList(),
+                settings.ackFor(),
+                calendars.list(),
+                Absences.list(recipients, now),
+                Absences.gaps(recipients, now, now.plus(HORIZON)),
+                absences.rowGaps(recipients, now),
+                new TreeSet<>(settings.holidays()),
+                takeovers.stream()
+                        .map(one -> TakeoverEntry.of(one, swaps.get(one.id())))
+                        .toList());
     }
 
-    private static JsonArray receivers(List<Contact> contacts) {
-        return new JsonArray(contacts.stream()
-                .map(one -> new JsonObject()
-                        .put("receiver", one.receiver())
-                        .put("after_ms", one.after().toMillis())
-                        .put("min_severity", PersonJson.wire(one.least())))
-                .toList());
+    private PersonEntry describe(String person, Recipients recipients) {
+        return new PersonEntry(
+                person,
+                recipients.contacts(person).stream()
+                        .map(one -> new ContactEntry(one.receiver(), one.after(), PersonResponse.orAny(one.least())))
+                        .toList(),
+                LastReached.of(new PersonDocument(shared.inForce().get(PersonDocument.PREFIX + person))));
     }
 
-    private static JsonObject encode(Rota rota, Recipients recipients, Instant now, Duration ahead) {
+    private static RotaEntry describe(Rota rota, Recipients recipients, Instant now, Instant until) {
         Schedule schedule = recipients.schedules().get(rota.name());
         Instant horizon = now.plus(HORIZON);
         List<Shift> coming = schedule.between(now, horizon);
-        JsonArray shifts = new JsonArray();
-        schedule.between(now, now.plus(ahead)).forEach(shift -> shifts.add(encode(shift, now, now.plus(ahead))));
-        JsonArray turns = new JsonArray();
-        schedule.turns(now, now.plus(ahead)).forEach(turn -> turns.add(encode(turn, now, now.plus(ahead))));
-        return new JsonObject()
-                .put("name", rota.name())
-                .put("zone", rota.zone().getId())
-                .put("people", new JsonArray(rota.members().stream().sorted().toList()))
-                .put("now", encode(coming.get(0), now, horizon))
-                .put("next", coming.size() == 1 ? null : encode(coming.get(1), now, horizon))
-                .put("shifts", shifts)
-                .put("turns", turns);
-    }
-
-    /** A shift; its ends are null where only the time that was looked at ends. */
-    private static JsonObject encode(Shift shift, Instant from, Instant to) {
-        return new JsonObject()
-                .put("person", shift.person())
-                .put(
-                        "starts_at",
-                        shift.from().equals(from) ? null : shift.from().toString())
-                .put("ends_at", shift.to().equals(to) ? null : shift.to().toString());
-    }
-
-    private static JsonObject encode(Swap swap) {
-        return new JsonObject()
-                .put("id", swap.id())
-                .put("rota", swap.first().rota())
-                .put("takeovers", JsonArray.of(encode(swap.first()), encode(swap.second())));
-    }
-
-    private static JsonObject encode(Takeover takeover) {
-        return new JsonObject()
-                .put("id", takeover.id())
-                .put("rota", takeover.rota())
-                .put("person", takeover.person())
-                .put("starts_at", takeover.startsAt().toString())
-                .put("ends_at", takeover.endsAt().toString())
-                .put("created_by", takeover.createdBy());
+        Function<Shift, ShiftEntry> shown = shift -> ShiftEntry.of(shift, now, until);
+        return new RotaEntry(
+                rota.name(),
+                rota.zone(),
+                rota.members().stream().sorted().toList(),
+                ShiftEntry.of(coming.getFirst(), now, horizon),
+                coming.size() == 1 ? null : ShiftEntry.of(coming.get(1), now, horizon),
+                schedule.between(now, until).stream().map(shown).toList(),
+                schedule.turns(now, until).stream().map(shown).toList());
     }
 
     @Override
-    public Future<JsonObject> addFeed(String rota, String tokenHash, String by, AccountScope scope) {
+    public Future<Feed> addFeed(String rota, String tokenHash, String by, AccountScope scope) {
         var known = TakeoverRequest.rota(onCall.settings(), rota);
         return allowed(known, scope).compose(allowed -> calendars.add(known, tokenHash, by, clock.get()));
     }
 
     @Override
-    public Future<JsonObject> revokeFeed(String id, AccountScope scope) {
+    public Future<Feed> revokeFeed(String id, AccountScope scope) {
         return shared.refresh().compose(fresh -> calendars.revoke(id, rota -> allowed(rota, scope)));
     }
 

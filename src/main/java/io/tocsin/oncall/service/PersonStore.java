@@ -11,7 +11,6 @@ import io.tocsin.store.DocumentStore;
 import io.tocsin.store.SharedDocuments;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -50,15 +49,15 @@ final class PersonStore {
     }
 
     /** A person with all that is stored; with what this member knows if the store is unavailable. */
-    Future<JsonObject> describe(String person, Instant now) {
+    Future<PersonResponse> describe(String person, Instant now) {
         return find(person)
                 .compose(known -> context.executeBlocking(() -> {
                             PersonDocument document =
                                     new PersonDocument(documents.read(PersonDocument.PREFIX + person));
-                            return PersonJson.of(
+                            return PersonResponse.of(
                                     new PersonWays(person, known.configured(), document.ways()), document, now);
                         })
-                        .otherwise(unreadable -> PersonJson.of(known, new PersonDocument(null), now)));
+                        .otherwise(unreadable -> PersonResponse.of(known, new PersonDocument(null), now)));
     }
 
     /** Changes the {@link StoredWays} of a person. */

@@ -3,9 +3,9 @@ package io.tocsin.oncall.service;
 import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.Schedule;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.tocsin.oncall.service.OnCallResponse.RowGap;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +20,9 @@ import java.util.TreeSet;
  * @param rows by the place of each row, all names that it can notify
  */
 record RowGaps(Map<String, Set<String>> rows, Recipients recipients) {
-    /** The gaps that some absences leave from an instant on, as the API lists them. Do not call it on an event loop. */
-    JsonArray of(List<Absence> absences, Instant now) {
-        JsonArray gaps = new JsonArray();
+    /** The gaps that some absences leave from an instant on. Do not call it on an event loop. */
+    List<RowGap> of(List<Absence> absences, Instant now) {
+        List<RowGap> gaps = new ArrayList<>();
         for (Absence absence : absences) {
             rows.forEach((row, names) -> {
                 if (names.contains(absence.person())) {
@@ -33,19 +33,19 @@ record RowGaps(Map<String, Set<String>> rows, Recipients recipients) {
         return gaps;
     }
 
-    private void addGaps(String row, Set<String> names, Absence absence, Instant from, JsonArray gaps) {
-        JsonObject open = null;
+    private void addGaps(String row, Set<String> names, Absence absence, Instant from, List<RowGap> gaps) {
+        Instant open = null;
         for (Instant at : changes(names, from, absence.until())) {
             boolean covered = names.stream().anyMatch(name -> recipients.leadsToSomebodyPresent(name, at));
             if (covered && open != null) {
-                open.put("ends_at", at.toString());
+                gaps.add(new RowGap(row, absence.person(), open, at));
                 open = null;
             } else if (!covered && open == null) {
-                open = JsonObject.of("row", row, "person", absence.person())
-                        .put("starts_at", at.toString())
-                        .put("ends_at", absence.until().toString());
-                gaps.add(open);
+                open = at;
             }
+        }
+        if (open != null) {
+            gaps.add(new RowGap(row, absence.person(), open, absence.until()));
         }
     }
 

@@ -13,13 +13,15 @@ import java.time.Instant;
  *
  * @param answer that of the service, or why nothing was sent; null while it is being sent
  */
-record SendResult(String receiver, @Required @JavaName State state, String answer) {
+public record SendResult(
+        String receiver, @Required @JavaName State state, String answer) {
     /** No receiver takes longer for a message, not even for a call. */
     static final Duration LONGEST = Duration.ofMinutes(10);
 
     private static final int MAX_ANSWER = 500;
 
-    enum State implements Wire {
+    /** How far the message has come. */
+    public enum State implements Wire {
         SENDING,
         DELIVERED,
         FAILED

@@ -15,7 +15,6 @@ import io.tocsin.oncall.service.PlainText.Purpose;
 import io.tocsin.platform.call.Refusals;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
-import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -71,12 +70,12 @@ final class WayChanges implements WayRequests {
     }
 
     @Override
-    public Future<JsonObject> show(String person) {
+    public Future<PersonResponse> show(String person) {
         return store.describe(person, clock.get());
     }
 
     /** Runs a change for a configured person, and returns the person. */
-    private Future<JsonObject> then(String person, Function<PersonWays, Future<?>> change) {
+    private Future<PersonResponse> then(String person, Function<PersonWays, Future<?>> change) {
         return store.find(person).compose(ways -> change.apply(ways).mapEmpty()).compose(done -> show(person));
     }
 
@@ -96,7 +95,7 @@ final class WayChanges implements WayRequests {
     }
 
     @Override
-    public Future<JsonObject> choose(String person, List<String> ways, String quietHours, String zone) {
+    public Future<PersonResponse> choose(String person, List<String> ways, String quietHours, String zone) {
         return then(person, known -> {
             ZoneId where = zone == null ? known.zone() : field("time_zone", () -> zone(zone));
             boolean neverQuiet = QuietHours.NONE.equals(quietHours);
@@ -144,12 +143,12 @@ final class WayChanges implements WayRequests {
     }
 
     @Override
-    public Future<JsonObject> resetWays(String person) {
+    public Future<PersonResponse> resetWays(String person) {
         return then(person, known -> store.changeWays(person, stored -> stored.with(null)));
     }
 
     @Override
-    public Future<JsonObject> sendCode(String person, String written, WayKind asked) {
+    public Future<PersonResponse> sendCode(String person, String written, WayKind asked) {
         return then(person, known -> {
             String number = field("phone", () -> PersonSettings.number(written));
             ReplyException foreign = unlessAllowed(number);
@@ -226,7 +225,7 @@ final class WayChanges implements WayRequests {
     }
 
     @Override
-    public Future<JsonObject> confirm(String person, String code) {
+    public Future<PersonResponse> confirm(String person, String code) {
         Instant now = clock.get();
         return then(person, known -> unlessRefused(person, document -> confirm(document, code.replace(" ", ""), now)));
     }
@@ -260,7 +259,7 @@ final class WayChanges implements WayRequests {
     }
 
     @Override
-    public Future<JsonObject> removeNumber(String person) {
+    public Future<PersonResponse> removeNumber(String person) {
         return then(
                 person,
                 known -> store.change(person, document -> {
@@ -271,7 +270,7 @@ final class WayChanges implements WayRequests {
     }
 
     @Override
-    public Future<JsonObject> test(String person) {
+    public Future<PersonResponse> test(String person) {
         return then(person, known -> pageable.apply(person).compose(paged -> test(known, paged)));
     }
 

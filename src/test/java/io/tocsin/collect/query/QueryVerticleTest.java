@@ -17,6 +17,7 @@ import io.tocsin.model.Metric;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.MultiMap;
@@ -156,7 +157,7 @@ class QueryVerticleTest {
     }
 
     private JsonObject status() {
-        return verticle.list().getJsonObject(0);
+        return JsonBinder.toJson(verticle.list().getFirst());
     }
 
     /** The values of the readings, and the ends of series, in their order. */

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.NotificationState;
+import io.tocsin.monitor.port.ReceiversResponse.Attempt;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Receiver;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.notify.dispatch.MemberDeliveryStatus.LastAnswer;
 import io.tocsin.notify.log.LogSettings;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.platform.json.JsonBinder;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -37,6 +40,13 @@ class ReceiverStatusVerticleTest {
     private DispatchVerticle dispatcher(String name, Receiver receiver) {
         return DispatchFixtures.dispatchVerticle(
                 new LogSettings(name), receiver, outbox, clock, new SimpleMeterRegistry(), health -> {});
+    }
+
+    /** The status of the one receiver about which members have sent these documents. */
+    private static JsonObject merged(Map<String, Attempt> stored, JsonObject... sent) {
+        List<MemberDeliveryStatus> answers = JsonBinder.listFromJson(List.of(sent), MemberDeliveryStatus.class);
+        return JsonBinder.toJson(ReceiverStatusVerticle.merged(answers, stored, any -> Optional.empty())
+                .getFirst());
     }
 
     @Test
@@ -65,13 +75,23 @@ class ReceiverStatusVerticleTest {
     void storedFailureIsShownButOnlyAStoredDeliverySaysHowTheReceiverIs() {
         JsonObject unused = JsonObject.of("receiver", "slack", "delivers", true, "waiting", 0, "given_up", 0);
         Map.of("sent", "ok", "failed", "unknown").forEach((outcome, state) -> {
-            JsonObject stored = JsonObject.of("at", "2026-11-23T13:30:00Z", "text", "HTTP", "outcome", outcome);
-            JsonObject merged = ReceiverStatusVerticle.merged(
-                            List.of(JsonArray.of(unused)), Map.of("slack", stored), any -> Optional.empty())
-                    .getJsonObject(0);
+            JsonObject stored =
+                    JsonObject.of("at", "2026-11-23T13:30:00Z", "alert_id", "a-1", "text", "HTTP", "outcome", outcome);
+            JsonObject merged = merged(Map.of("slack", JsonBinder.fromJson(stored, Attempt.class)), unused);
             assertThat(merged.getJsonObject("last_answer")).isEqualTo(stored);
             assertThat(merged.getString("state")).isEqualTo(state);
         });
+    }
+
+    /** A member of 0.4.0 takes the key for true, whatever its value. */
+    @Test
+    void serviceWorksIsSentOnlyIfItDoes() {
+        Attempt attempt = new Attempt(SampleNotifications.T0, "a-1", "busy", "failed");
+        assertThat(JsonBinder.toJson(new LastAnswer(attempt, false)).fieldNames())
+                .containsExactly("at", "alert_id", "text", "outcome");
+        JsonObject sent = JsonBinder.toJson(new LastAnswer(attempt, true));
+        assertThat(sent.getBoolean("service_works")).isTrue();
+        assertThat(JsonBinder.fromJson(sent, LastAnswer.class)).isEqualTo(new LastAnswer(attempt, true));
     }
 
     /** After a takeover the last answer is that of the previous member until there is another one. */
@@ -95,23 +115,13 @@ class ReceiverStatusVerticleTest {
                 .put("delivers", true)
                 .put("waiting", 7)
                 .put("given_up", 1);
-        JsonObject merged = ReceiverStatusVerticle.merged(
-                        List.of(new JsonArray().add(here), new JsonArray().add(there)),
-                        Map.of(),
-                        any -> Optional.empty())
-                .getJsonObject(0);
+        JsonObject merged = merged(Map.of(), here, there);
         assertThat(merged.getString("member")).isEqualTo("b:1");
         assertThat(merged.getInteger("waiting")).isEqualTo(7);
         assertThat(merged.getInteger("given_up")).isEqualTo(3);
         assertThat(merged.getString("state")).isEqualTo("ok");
         assertThat(merged.getJsonObject("last_answer")).isEqualTo(answer);
         there.put("delivers", false);
-        assertThat(ReceiverStatusVerticle.merged(
-                                List.of(new JsonArray().add(here), new JsonArray().add(there)),
-                                Map.of(),
-                                any -> Optional.empty())
-                        .getJsonObject(0)
-                        .getValue("member"))
-                .isNull();
+        assertThat(merged(Map.of(), here, there).getValue("member")).isNull();
     }
 }

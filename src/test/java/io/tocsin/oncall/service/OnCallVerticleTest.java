@@ -12,6 +12,7 @@ import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.platform.call.TestPorts;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.store.MemoryRecords;
 import io.vertx.core.Vertx;
@@ -46,6 +47,7 @@ class OnCallVerticleTest {
 
     private JsonObject takeOver() {
         return requests.takeOver(JsonObject.of("for", "1h", "created_by", "bob"), AccountScope.ALL)
+                .map(JsonBinder::toJson)
                 .await();
     }
 
@@ -73,7 +75,8 @@ class OnCallVerticleTest {
                 .allSatisfy(one ->
                         assertThat(one.get().of(null, Set.of("oncall"), NOW)).containsOnlyKeys("bob"));
         store.unreadable = true;
-        JsonObject list = requests.list(Duration.ofDays(1)).await();
+        JsonObject list =
+                requests.list(Duration.ofDays(1)).map(JsonBinder::toJson).await();
         JsonObject rota = list.getJsonArray("rotas").getJsonObject(0);
         assertThat(rota.getJsonObject("now").getString("person"))
                 .as("also without the store")

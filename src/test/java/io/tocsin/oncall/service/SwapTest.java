@@ -12,6 +12,7 @@ import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.TestPorts;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.store.MemoryRecords;
 import io.vertx.core.Vertx;
@@ -79,6 +80,7 @@ class SwapTest {
 
     private JsonObject swap(String fields) {
         return requests.swap(new JsonObject("{" + fields + "}").put("created_by", "ann"), AccountScope.ALL)
+                .map(JsonBinder::toJson)
                 .await();
     }
 

@@ -16,6 +16,7 @@ import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.platform.call.TestPorts;
+import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.store.MemoryRecords;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -132,7 +133,13 @@ class WayChangesTest {
     }
 
     private List<String> results() {
-        return requests.show("ann").await().getJsonObject("test").getJsonArray("results").stream()
+        return requests
+                .show("ann")
+                .map(JsonBinder::toJson)
+                .await()
+                .getJsonObject("test")
+                .getJsonArray("results")
+                .stream()
                 .map(JsonObject.class::cast)
                 .map(one -> one.getString("way") + " " + one.getString("state") + ": " + one.getString("answer"))
                 .toList();
@@ -147,7 +154,7 @@ class WayChangesTest {
             services.report("ann", way, "is gone").await();
         }
         assertNotified("bob 0");
-        assertThat(requests.show("ann").await().getBoolean("reachable")).isFalse();
+        assertThat(requests.show("ann").await().reachable()).isFalse();
     }
 
     @Test

@@ -1,11 +1,13 @@
 package io.tocsin.cli.admin.expose;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tocsin.cli.command.ApiClient;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
+import io.tocsin.collect.checkin.CheckInsResponse;
 import io.tocsin.collect.webhook.IncomingWebhookReader;
 import io.tocsin.config.LoadedConfig;
+import io.tocsin.model.Text;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -70,9 +72,9 @@ final class Callers {
         try {
             running.request("/-/healthy");
             reached = true;
-            running.get("/api/v1/checkins")
-                    .path("checkins")
-                    .forEach(job -> jobs.put(Json.text(job, "name"), query(job.path("parameters"))));
+            Json.bind(running.get("/api/v1/checkins"), CheckInsResponse.class)
+                    .checkins()
+                    .forEach(job -> jobs.put(Text.clean(job.name()), query(job.parameters())));
             String metrics = running.request("/metrics").body();
             senders = SENDERS.stream().filter(one -> hasSent(metrics, one)).toList();
         } catch (Exit unanswered) {
@@ -90,11 +92,11 @@ final class Callers {
     }
 
     /** A crontab takes {@code %} for the end of the line, so a value that needs one is left out. Tocsin remembers it. */
-    private static String query(JsonNode parameters) {
+    private static String query(JsonObject parameters) {
         List<String> pairs = new ArrayList<>();
-        parameters.properties().forEach(one -> {
-            if (one.getValue().asText().matches("[\\w *,/:.@-]+")) {
-                pairs.add(one.getKey() + "=" + one.getValue().asText().replace(' ', '+'));
+        parameters.forEach(one -> {
+            if (one.getValue().toString().matches("[\\w *,/:.@-]+")) {
+                pairs.add(one.getKey() + "=" + one.getValue().toString().replace(' ', '+'));
             }
         });
         return pairs.isEmpty() ? "" : "?" + String.join("&", pairs);

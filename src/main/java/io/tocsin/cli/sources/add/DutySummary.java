@@ -1,7 +1,6 @@
 package io.tocsin.cli.sources.add;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.ServerTimes;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Rules;
@@ -11,6 +10,8 @@ import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.oncall.OnCallReader;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.Shift;
+import io.tocsin.oncall.service.OnCallResponse;
+import io.tocsin.oncall.service.OnCallResponse.RotaEntry;
 import io.tocsin.platform.settings.KindKeys;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -101,9 +102,10 @@ public final class DutySummary {
 
     /** The lines by what a running Tocsin says, which knows overrides and absences too; by the files if none has the edit in force. */
     public List<String> lines(RunningMember member) {
-        JsonNode onCall = member.ask("/api/v1/oncall");
-        if (!onCall.has("people")
-                || Json.texts(onCall.path("people"), "name").contains(person)
+        OnCallResponse onCall =
+                member.ask("/api/v1/oncall", OnCallResponse.class).orElse(null);
+        if (onCall == null
+                || onCall.people().stream().anyMatch(one -> one.name().equals(person))
                         != routing.recipients().people().contains(person)) {
             return lines();
         }
@@ -113,14 +115,10 @@ public final class DutySummary {
             return lines();
         }
         List<String> lines = alerts(live);
-        for (JsonNode rota : onCall.path("rotas")) {
-            JsonNode end = rota.path("now").path("ends_at");
-            if (rotas.contains(Json.text(rota, "name"))) {
-                lines.add(handover(
-                        Json.text(rota, "name"),
-                        rota.path("now").path("person").textValue(),
-                        end.isTextual() ? Instant.parse(end.textValue()) : null,
-                        rota.path("next").path("person").textValue()));
+        for (RotaEntry rota : onCall.rotas()) {
+            if (rotas.contains(rota.name())) {
+                String next = rota.next() == null ? null : rota.next().person();
+                lines.add(handover(rota.name(), rota.now().person(), rota.now().endsAt(), next));
             }
         }
         return lines;
@@ -190,6 +188,6 @@ public final class DutySummary {
         ServerTimes times = new ServerTimes(routing.config().settings().report().zone());
         return "The rota " + rota + " hands over from " + Objects.requireNonNullElse(now, "nobody") + " to "
                 + Objects.requireNonNullElse(next, "nobody") + " on " + DAY.format(until.atZone(times.zone()))
-                + times.minute(until.toString()) + ".";
+                + times.minute(until) + ".";
     }
 }

@@ -1,17 +1,14 @@
 package io.tocsin.cli.sources.add;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tocsin.cli.oncall.WaysCommand;
-import io.tocsin.cli.output.Json;
-import io.tocsin.model.Severity;
 import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.StoredWays;
-import java.time.Duration;
+import io.tocsin.oncall.service.PersonResponse;
+import io.tocsin.oncall.service.PersonResponse.OfferedMethod;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +26,9 @@ final class MemberWays {
         }
         Map<String, StoredWays> ways = new HashMap<>();
         for (String name : people) {
-            JsonNode person = member.ask(WaysCommand.path(name));
-            if (!person.has("chosen")) {
+            PersonResponse person =
+                    member.ask(WaysCommand.path(name), PersonResponse.class).orElse(null);
+            if (person == null) {
                 return Optional.empty();
             }
             ways.put(name, stored(person));
@@ -38,15 +36,13 @@ final class MemberWays {
         return Optional.of(ways);
     }
 
-    private static StoredWays stored(JsonNode person) {
-        String number = person.path("phone").textValue();
-        StoredWays stored = new StoredWays(
-                person.path("chosen").asBoolean() ? choice(person) : null,
-                person.path("phone_chosen").asBoolean() ? number : null,
-                Map.of());
-        for (JsonNode offer : person.path("offered")) {
-            String receiver = Json.text(offer, "receiver");
-            String problem = offer.path("problem").textValue();
+    private static StoredWays stored(PersonResponse person) {
+        String number = person.phone();
+        StoredWays stored =
+                new StoredWays(person.chosen() ? choice(person) : null, person.phoneChosen() ? number : null, Map.of());
+        for (OfferedMethod offer : person.offered()) {
+            String receiver = offer.receiver();
+            String problem = offer.problem();
             WayKind way = WayKind.of(receiver).orElse(null);
             if (way == null) {
                 stored = stored.withFailure(receiver, problem);
@@ -57,19 +53,12 @@ final class MemberWays {
         return stored;
     }
 
-    private static StoredWays.Choice choice(JsonNode person) {
-        List<Contact> contacts = new ArrayList<>();
-        for (JsonNode way : person.path("ways")) {
-            contacts.add(new Contact(
-                    Json.text(way, "receiver"),
-                    Duration.ofMillis(way.path("after_ms").asLong()),
-                    way.hasNonNull("every_ms")
-                            ? Duration.ofMillis(way.path("every_ms").asLong())
-                            : null,
-                    Severity.ofWord(Json.text(way, "min_severity")).orElse(null)));
-        }
-        ZoneId zone = ZoneId.of(Json.text(person, "time_zone"));
-        String quiet = person.path("quiet_hours").textValue();
+    private static StoredWays.Choice choice(PersonResponse person) {
+        List<Contact> contacts = person.ways().stream()
+                .map(way -> new Contact(way.receiver(), way.after(), way.every(), way.minSeverity()))
+                .toList();
+        ZoneId zone = person.timeZone();
+        String quiet = person.quietHours();
         return new StoredWays.Choice(
                 contacts, quiet == null ? null : QuietHours.parse(quiet, zone), zone, quiet == null);
     }

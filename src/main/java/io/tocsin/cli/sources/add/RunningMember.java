@@ -13,6 +13,7 @@ import io.tocsin.config.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /** The Tocsin that runs with the edited file, if one does. An edit needs none, so one that cannot be asked is no error. */
@@ -120,6 +121,15 @@ public final class RunningMember {
     /** Its calls end the command if they fail. */
     ApiClient api() {
         return api;
+    }
+
+    /** Empty if it does not answer with such a document. */
+    <T> Optional<T> ask(String path, Class<T> type) {
+        try {
+            return Optional.ofNullable(Json.bind(api.get(path), type));
+        } catch (Exit notAsked) {
+            return Optional.empty();
+        }
     }
 
     /** An empty document if it does not answer. */
