@@ -7,7 +7,7 @@ package io.tocsin.membership;
  */
 public enum Feature {
     /** All that rules, tables and scenarios can say. Raise its version in each release that adds to that. */
-    RULE_LANGUAGE(32, "the rules of this release");
+    RULE_LANGUAGE(34, "the rules of this release");
 
     private final int schema;
     private final String words;
