@@ -47,11 +47,6 @@ public record CollectorContext(
                 Budget.unlimited());
     }
 
-    /** The same within a budget. */
-    public CollectorContext within(Budget other) {
-        return new CollectorContext(cluster, node, clock, registry, bodyBytes, overload, sharing, other);
-    }
-
     /** Who observes nodes from here: this host, or all members as one. */
     public String observer() {
         return sharing.observer(node);

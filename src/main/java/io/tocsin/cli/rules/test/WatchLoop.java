@@ -37,11 +37,6 @@ public final class WatchLoop {
         this.rules = rules;
     }
 
-    /** For some files, and the rule files below a folder. */
-    public WatchLoop(List<Path> files, Path rules) {
-        this(files, rules, null);
-    }
-
     /** What a command does at first and after each change. */
     public interface Action {
         /** @param changed empty the first time */
