@@ -21,7 +21,6 @@ import io.tocsin.collect.query.QueryVerticle;
 import io.tocsin.collect.webhook.WebhookAddresses;
 import io.tocsin.collect.webhook.WebhookVerticle;
 import io.tocsin.config.Kinds;
-import io.tocsin.config.MovedHours;
 import io.tocsin.config.Settings;
 import io.tocsin.config.reload.FormerReceivers;
 import io.tocsin.config.reload.ReceiverNames;
@@ -198,7 +197,7 @@ public final class Appliance implements AutoCloseable {
         rules = reload.share(store, numeric(settings.hazelcast().host()), onCall.get()::knows, clock::nanos);
         store.saveRules(rules.hash(), rules.rules(), reload.stored(rules));
         MetricCatalogue.register(registry, rules.rules());
-        settings.extras().get(MovedHours.SLOT).announce(store, rules);
+        settings.movedHours().announce(store, rules);
         waitsFor.accept("the event bus and the other members");
         joinMembers();
         problems = MemberProblems.start(

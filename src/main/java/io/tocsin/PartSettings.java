@@ -2,7 +2,6 @@ package io.tocsin;
 
 import io.tocsin.bus.Limits;
 import io.tocsin.collect.part.CollectSettings;
-import io.tocsin.collect.webhook.IncomingWebhookReader;
 import io.tocsin.config.ConfiguredNodes;
 import io.tocsin.config.Settings;
 import io.tocsin.config.reload.ReceiverNames;
@@ -12,7 +11,6 @@ import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.log.LogSettings;
 import io.tocsin.notify.part.NotifySettings;
 import io.tocsin.notify.watchdog.WatchdogPart;
-import io.tocsin.oncall.OnCallReader;
 import io.tocsin.oncall.service.OnCallPart;
 import io.tocsin.recover.RecoveryPart;
 import java.util.Set;
@@ -45,7 +43,7 @@ final class PartSettings {
                 ReceiverNames.of(all.receivers()),
                 ReceiverNames.of(all.receivers(), ReceiverSettings::keepsIncidents),
                 ReceiverNames.confirmingTests(all.receivers(), all.http().answerLinks()),
-                all.extras().get(OnCallReader.TESTED_ROTAS));
+                all.testedRotas());
     }
 
     static WatchdogPart.Settings watchdog(Settings all) {
@@ -67,8 +65,7 @@ final class PartSettings {
                 all.telemetry().infoLabels());
         return new CollectSettings(
                 all.host(),
-                new CollectSettings.Intake(
-                        all.httpIntake(), all.busIntake(), all.extras().get(IncomingWebhookReader.SLOT)),
+                new CollectSettings.Intake(all.httpIntake(), all.busIntake(), all.webhooks()),
                 all.probes(),
                 all.sources(),
                 all.proxies(),

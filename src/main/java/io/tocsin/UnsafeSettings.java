@@ -6,7 +6,6 @@ import io.tocsin.monitor.health.MemberProblems;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.Store;
-import io.tocsin.store.StoreReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +73,6 @@ final class UnsafeSettings {
     }
 
     private Optional<String> unverifiedStore() {
-        return Optional.of(settings.extras().get(StoreReader.UNVERIFIED)).filter(problem -> !problem.isEmpty());
+        return Optional.of(settings.unverifiedStore()).filter(problem -> !problem.isEmpty());
     }
 }

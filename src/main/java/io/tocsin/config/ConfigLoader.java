@@ -28,7 +28,6 @@ import io.tocsin.oncall.OnCallReader;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.TimeZones;
 import io.tocsin.platform.settings.ConfigSection;
-import io.tocsin.platform.settings.ExtraSettings;
 import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.SettingPlace;
@@ -308,6 +307,8 @@ public final class ConfigLoader {
                 receiversReader.answerable()
                         || wayServices.stream().anyMatch(WayServiceSettings::hasAnswerLink)
                                 && !http.answerLinks().isZero());
+        // has no effect, but older files have it
+        root.value("rehearse");
         return new Settings(
                 http,
                 rules,
@@ -321,7 +322,6 @@ public final class ConfigLoader {
                 receivers,
                 HazelcastReader.withMembers(root.entries("clusters", ConfigLoader::cluster), hazelcast),
                 watchdog(root.section("watchdog")),
-                root.value("rehearse"),
                 ProxyReader.read(root.section("proxy")),
                 MaintenanceReader.read(root, rules.zone(), onCall.holidays()),
                 root.entries("recovery", RecoveryReader::read),
@@ -333,15 +333,11 @@ public final class ConfigLoader {
                 ReportSettings.read(
                         root.section("report"), readerZone, receiversReader.names(), keepingIncidents(receivers)),
                 "none".equals(link) || Objects.equals(link, apiUrl(http)) ? null : link,
-                extras().with(OnCallReader.TESTED_ROTAS, onCallReader.testedRotas())
-                        .with(MovedHours.SLOT, moved)
-                        .with(StoreReader.UNVERIFIED, StoreReader.unverified(storeSection, store)));
-    }
-
-    private ExtraSettings extras() {
-        return ExtraSettings.DEFAULTS
-                .with(PluginReader.SLOT, List.copyOf(root.entries(PluginReader.SECTION, PluginReader::read)))
-                .with(IncomingWebhookReader.SLOT, IncomingWebhookReader.read(root.section("collect")));
+                root.entries(PluginReader.SECTION, PluginReader::read),
+                IncomingWebhookReader.read(collect),
+                onCallReader.testedRotas(),
+                moved,
+                StoreReader.unverified(storeSection, store));
     }
 
     private static Set<String> keepingIncidents(List<ReceiverSettings> receivers) {

@@ -4,7 +4,6 @@ import io.tocsin.bus.LogFamily;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.oncall.TimeZones;
 import io.tocsin.platform.settings.ConfigSection;
-import io.tocsin.platform.settings.ExtraSettings;
 import io.tocsin.platform.settings.KindKeys;
 import io.tocsin.platform.settings.YamlNode;
 import io.tocsin.store.DocumentKind;
@@ -28,9 +27,6 @@ import org.slf4j.LoggerFactory;
  */
 public record MovedHours(ZoneId zone, List<String> keys) {
     private static final MovedHours NONE = new MovedHours(null, List.of());
-
-    /** Where the settings have it. */
-    public static final ExtraSettings.Slot<MovedHours> SLOT = new ExtraSettings.Slot<>("defaults", NONE);
 
     private static final Logger LOG = LoggerFactory.getLogger(MovedHours.class);
     private static final DocumentKind NOTICES = DocumentKind.of("upgrade_notice", "notice about an upgrade");

@@ -6,6 +6,7 @@ import io.tocsin.collect.bus.BusIntakeSettings;
 import io.tocsin.collect.host.HostSettings;
 import io.tocsin.collect.http.HttpIntakeSettings;
 import io.tocsin.collect.probe.ProbeSettings;
+import io.tocsin.collect.webhook.IncomingWebhook;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.evaluate.RulesSettings;
 import io.tocsin.membership.HazelcastSettings;
@@ -15,7 +16,6 @@ import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.WaySettings;
 import io.tocsin.notify.watchdog.WatchdogSettings;
 import io.tocsin.oncall.OnCallSettings;
-import io.tocsin.platform.settings.ExtraSettings;
 import io.tocsin.plugin.PluginReader;
 import io.tocsin.plugin.PluginSettings;
 import io.tocsin.recover.RecoverySettings;
@@ -23,13 +23,11 @@ import io.tocsin.report.ReportSettings;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.store.StoreSettings;
 import java.util.List;
-import java.util.Objects;
+import java.util.Set;
 
 /**
- * The complete, valid configuration. The record of each section belongs to the package that it configures. It has
- * no parts between itself and the sections, as programs that start an appliance use its constructors and accessors.
+ * The complete, valid configuration. The record of each section belongs to the package that it configures.
  *
- * @param rehearse has no effect; earlier releases ran sample alerts after the start
  * @param recovery the recovery actions that rules can name, default none
  * @param sources protocols of other monitoring systems
  * @param onCall the names that rules can route to beside those of receivers
@@ -37,7 +35,11 @@ import java.util.Objects;
  * @param origin what they were read from
  * @param report the weekly report, and the time zone of periods
  * @param link {@code http.link}, under which people reach the web UI; null unless it is set to an address
- * @param extras the sections and keys that have no component; a new one goes there, so that it needs no constructor
+ * @param verticles the users' own verticles, default none
+ * @param webhooks {@code collect.webhooks}, in the order of the file
+ * @param testedRotas the names of the rotas with {@code test_page: true}
+ * @param movedHours the hours that an earlier release took in another time zone
+ * @param unverifiedStore what is wrong with a database on another host while nobody has chosen {@code store.tls}; else empty
  */
 public record Settings(
         HttpSettings http,
@@ -52,7 +54,6 @@ public record Settings(
         List<ReceiverSettings> receivers,
         List<Topology> clusters,
         WatchdogSettings watchdog,
-        boolean rehearse,
         ProxySettings proxies,
         List<MaintenanceSettings> maintenance,
         List<RecoverySettings> recovery,
@@ -62,7 +63,11 @@ public record Settings(
         ConfigOrigin origin,
         ReportSettings report,
         String link,
-        ExtraSettings extras) {
+        List<PluginSettings> verticles,
+        List<IncomingWebhook> webhooks,
+        Set<String> testedRotas,
+        MovedHours movedHours,
+        String unverifiedStore) {
     public Settings {
         maintenance = List.copyOf(maintenance);
         recovery = List.copyOf(recovery);
@@ -70,12 +75,9 @@ public record Settings(
         probes = List.copyOf(probes);
         receivers = List.copyOf(receivers);
         clusters = List.copyOf(clusters);
-        Objects.requireNonNull(extras, "extras");
-    }
-
-    /** The users' own verticles, default none. */
-    public List<PluginSettings> verticles() {
-        return extras.get(PluginReader.SLOT);
+        verticles = List.copyOf(verticles);
+        webhooks = List.copyOf(webhooks);
+        testedRotas = Set.copyOf(testedRotas);
     }
 
     /** The log and the entries of {@code receivers}, without the receivers that are derived for the ways of people. */
@@ -107,7 +109,6 @@ public record Settings(
                 receivers,
                 clusters,
                 heartbeat,
-                rehearse,
                 proxies,
                 maintenance,
                 recovery,
@@ -117,6 +118,10 @@ public record Settings(
                 other,
                 report,
                 link,
-                extras);
+                verticles,
+                webhooks,
+                testedRotas,
+                movedHours,
+                unverifiedStore);
     }
 }

@@ -11,7 +11,6 @@ import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings.Defaults;
 import io.tocsin.platform.settings.ConfigSection;
-import io.tocsin.platform.settings.ExtraSettings;
 import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.SettingProblem;
@@ -33,10 +32,6 @@ import java.util.function.Consumer;
 
 /** Reads {@code oncall}: people with their receivers, and rotas. */
 public final class OnCallReader {
-    /** The names of the rotas with {@code test_page: true}. */
-    public static final ExtraSettings.Slot<Set<String>> TESTED_ROTAS =
-            new ExtraSettings.Slot<>("oncall.rotas.*.test_page", Set.of());
-
     @Limit("layers of a rota")
     private static final int MAX_LAYERS = 100;
 
@@ -171,7 +166,7 @@ public final class OnCallReader {
         return quietHours;
     }
 
-    /** The value for {@link #TESTED_ROTAS}, after {@link #read}. */
+    /** The names of the rotas with {@code test_page: true}, after {@link #read}. */
     public Set<String> testedRotas() {
         return Set.copyOf(testedRotas.keySet());
     }

@@ -2,9 +2,7 @@ package io.tocsin.plugin;
 
 import io.tocsin.model.Secret;
 import io.tocsin.platform.settings.ConfigSection;
-import io.tocsin.platform.settings.ExtraSettings;
 import io.vertx.core.json.JsonObject;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -14,9 +12,6 @@ import java.util.Map;
 public final class PluginReader {
     /** The key of the section. */
     public static final String SECTION = "verticles";
-
-    /** The place of its entries in the settings. */
-    public static final ExtraSettings.Slot<List<PluginSettings>> SLOT = new ExtraSettings.Slot<>(SECTION, List.of());
 
     private PluginReader() {}
 

@@ -5,7 +5,6 @@ import io.tocsin.model.Loopback;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import io.tocsin.platform.settings.ConfigSection;
-import io.tocsin.platform.settings.ExtraSettings.Slot;
 import io.tocsin.store.PostgresSettings.Tls;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -23,12 +22,9 @@ public final class StoreReader {
     private static final List<String> POSTGRES_KEYS =
             List.of("password", "tls", "tls_root_cert", "pool", "connect_timeout");
 
-    /** What is wrong with a database on another host while nobody has chosen {@code store.tls}; else empty. */
-    public static final Slot<String> UNVERIFIED = new Slot<>("store.tls", "");
-
     private StoreReader() {}
 
-    /** The value of {@link #UNVERIFIED} for a section that was {@linkplain #read read}. */
+    /** What is wrong with a database on another host while nobody has chosen {@code store.tls}; else empty. */
     public static String unverified(ConfigSection section, StoreSettings store) {
         if (!store.shared()
                 || Loopback.is(store.server().host())

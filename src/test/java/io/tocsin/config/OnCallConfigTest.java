@@ -297,7 +297,7 @@ class OnCallConfigTest {
                             layered: {test_page: true, layers: [{people: [ann]}]}
                             untested: {people: [ann]}
                         """).settings();
-        assertThat(settings.extras().get(OnCallReader.TESTED_ROTAS)).containsExactlyInAnyOrder("plain", "layered");
+        assertThat(settings.testedRotas()).containsExactlyInAnyOrder("plain", "layered");
     }
 
     @Test

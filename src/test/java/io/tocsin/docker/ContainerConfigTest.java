@@ -9,7 +9,6 @@ import io.tocsin.config.Overrides;
 import io.tocsin.it.TestKey;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.pagerduty.PagerDutySettings;
-import io.tocsin.store.StoreReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -52,7 +51,7 @@ class ContainerConfigTest {
             assertThat(loaded.settings().http().port()).isEqualTo(8626);
             assertThat(loaded.settings().hazelcast().host()).isEqualTo(member.getKey() + ".bus");
             assertThat(loaded.settings().hazelcast().keyFile()).isNotNull();
-            assertThat(loaded.settings().extras().get(StoreReader.UNVERIFIED)).isEmpty();
+            assertThat(loaded.settings().unverifiedStore()).isEmpty();
             assertThat(loaded.settings().hazelcast().members())
                     .containsExactlyElementsOf(members.keySet().stream()
                             .map(name -> name + ".bus:5701")

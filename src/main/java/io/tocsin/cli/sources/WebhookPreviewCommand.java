@@ -10,7 +10,6 @@ import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.collect.webhook.BodyReader;
 import io.tocsin.collect.webhook.IncomingWebhook;
-import io.tocsin.collect.webhook.IncomingWebhookReader;
 import io.tocsin.collect.webhook.Meaning;
 import io.tocsin.collect.webhook.UnfitBodyException;
 import io.tocsin.model.DidYouMean;
@@ -78,8 +77,7 @@ final class WebhookPreviewCommand extends Subcommand {
     private IncomingWebhook webhook() {
         List<IncomingWebhook> all = config.valid(terminal, config.rules(), "correct them first")
                 .settings()
-                .extras()
-                .get(IncomingWebhookReader.SLOT);
+                .webhooks();
         List<String> names = all.stream().map(IncomingWebhook::name).toList();
         if (!names.contains(name)) {
             throw Exit.failure("there is no webhook " + Text.quoted(name, 80) + " below collect.webhooks in "

@@ -5,7 +5,6 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.model.WebhookAlert;
 import io.tocsin.platform.settings.ConfigSection;
-import io.tocsin.platform.settings.ExtraSettings;
 import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.YamlNode;
@@ -25,10 +24,6 @@ import java.util.stream.Stream;
 
 /** Reads {@code collect.webhooks}. A preset is a file beside this class with the keys of a webhook, which gives those that an entry lacks. */
 public final class IncomingWebhookReader {
-    /** The webhooks, in the order of the file. */
-    public static final ExtraSettings.Slot<List<IncomingWebhook>> SLOT =
-            new ExtraSettings.Slot<>("collect.webhooks", List.of());
-
     private static final String SECTION = "webhooks";
 
     /** It becomes a part of the type of alerts, and messages word a type with capitals as one of Prometheus. */

@@ -34,8 +34,7 @@ class BodyReaderTest {
         Path file = Files.writeString(folder.resolve("tocsin.yaml"), "collect: {webhooks: {w: " + settings + "}}");
         return ConfigLoader.load(file, Map.of(), Map.of(), Overrides.NONE)
                 .settings()
-                .extras()
-                .get(IncomingWebhookReader.SLOT)
+                .webhooks()
                 .get(0);
     }
 

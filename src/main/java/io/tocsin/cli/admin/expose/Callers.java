@@ -170,7 +170,7 @@ final class Callers {
     }
 
     private List<String> webhookLines() {
-        List<String> lines = config.settings().extras().get(IncomingWebhookReader.SLOT).stream()
+        List<String> lines = config.settings().webhooks().stream()
                 .map(webhook -> INDENT + here.command() + " webhook address " + webhook.name())
                 .collect(Collectors.toCollection(ArrayList::new));
         if (!lines.isEmpty()) {

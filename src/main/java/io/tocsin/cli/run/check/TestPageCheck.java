@@ -6,7 +6,6 @@ import io.tocsin.config.reload.ReceiverNames;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.tables.ExternalReference;
 import io.tocsin.evaluate.tables.ExternalReference.Kind;
-import io.tocsin.oncall.OnCallReader;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OwnContacts;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ public final class TestPageCheck {
         OwnContacts contacts = new OwnContacts(ReferenceCheck.recipients(loaded), routed);
         Set<String> seen = new HashSet<>();
         List<RuleProblem> found = new ArrayList<>();
-        Set<String> rotas = new TreeSet<>(settings.extras().get(OnCallReader.TESTED_ROTAS));
+        Set<String> rotas = new TreeSet<>(settings.testedRotas());
         rotas.retainAll(settings.onCall().rotas().keySet());
         for (String rota : rotas) {
             for (String person : settings.onCall().rotas().get(rota).members()) {

@@ -7,7 +7,6 @@ import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.simulate.PagingRoute;
 import io.tocsin.oncall.DefaultRoute;
-import io.tocsin.oncall.OnCallReader;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.Shift;
 import io.tocsin.oncall.service.OnCallResponse;
@@ -150,7 +149,7 @@ public final class DutySummary {
         } else if (routing.recipients().hasPeople()) {
             lines.add("A warning" + which + " reaches no person.");
         }
-        Set<String> tested = routing.config().settings().extras().get(OnCallReader.TESTED_ROTAS);
+        Set<String> tested = routing.config().settings().testedRotas();
         if (routing.rotasOf(person).stream().anyMatch(tested::contains)) {
             lines.add("Before a shift, " + person + " gets a test page as loud as a critical alert, but not during "
                     + zoned(routing.night(person)) + ".");
