@@ -560,11 +560,11 @@ class ArchitectureTest {
                 .because("a verticle returns the future of its start"));
     }
 
-    /** The released records of {@code model} and {@code bus} cannot get parts, and the benches are not the product. */
+    /** The records of {@code model} and {@code bus} have the fields that rules and clients read, and the benches are not the product. */
     @Test
     void constructorWithMoreThanEightParametersHasAReason() {
         String row = "the columns of a stored row or document";
-        String released = "programs that start an appliance create it and read its components";
+        String keys = "the keys of its section of the configuration";
         String shown = "the fields of what is shown, each read by name";
         String neighbours = "a part of the monitor names each part that it uses, so that it can fetch no other";
         Map<String, String> reasons = Map.ofEntries(
@@ -580,15 +580,15 @@ class ArchitectureTest {
                 Map.entry("SeriesRemoval", neighbours),
                 Map.entry("SettleLoop", neighbours),
                 Map.entry("TeamUpdates", neighbours),
-                Map.entry("Settings", "one component a section of the configuration; Appliance.start takes it"),
-                Map.entry("OidcSettings", released),
-                Map.entry("OnCallSettings", released),
-                Map.entry("PostgresSettings", released),
-                Map.entry("QuerySettings", released),
-                Map.entry("ScrapeSettings", released),
-                Map.entry("SlackSettings", released),
-                Map.entry("WebhookSettings", released),
-                Map.entry("ExporterSettings$Computed", released),
+                Map.entry("Settings", "one component a section of the configuration"),
+                Map.entry("OidcSettings", keys),
+                Map.entry("OnCallSettings", keys),
+                Map.entry("PostgresSettings", keys),
+                Map.entry("QuerySettings", keys),
+                Map.entry("ScrapeSettings", keys),
+                Map.entry("SlackSettings", keys),
+                Map.entry("WebhookSettings", keys),
+                Map.entry("ExporterSettings$Computed", keys),
                 Map.entry("ExporterSettings", "the keys of a mapping"),
                 Map.entry("LimitRow", "the columns of a limit table"),
                 Map.entry("RuleOutline", "the parts of a rule in its file"),

@@ -53,32 +53,4 @@ public record HttpSettings(
     public static void checkProxies(List<String> networks) {
         TrustedProxies.of(networks);
     }
-
-    /** With the default of links to answer notifications. */
-    public HttpSettings(
-            String host,
-            int port,
-            boolean allowAnonymous,
-            int intakeLimit,
-            TlsSettings tls,
-            AccountsSettings accounts,
-            List<String> trustedProxies) {
-        this(host, port, allowAnonymous, intakeLimit, tls, accounts, trustedProxies, ANSWER_LINKS);
-    }
-
-    /** Without reverse proxies. */
-    public HttpSettings(
-            String host,
-            int port,
-            boolean allowAnonymous,
-            int intakeLimit,
-            TlsSettings tls,
-            AccountsSettings accounts) {
-        this(host, port, allowAnonymous, intakeLimit, tls, accounts, List.of());
-    }
-
-    /** Without accounts, limits and TLS. */
-    public HttpSettings(String host, int port, boolean allowAnonymous) {
-        this(host, port, allowAnonymous, 0, null, AccountsSettings.NONE);
-    }
 }

@@ -16,7 +16,6 @@ import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.WaySettings;
 import io.tocsin.notify.watchdog.WatchdogSettings;
 import io.tocsin.oncall.OnCallSettings;
-import io.tocsin.plugin.PluginReader;
 import io.tocsin.plugin.PluginSettings;
 import io.tocsin.recover.RecoverySettings;
 import io.tocsin.report.ReportSettings;

@@ -354,7 +354,7 @@ class AccessTest {
     @Test
     void accountsThatAreNotConfiguredHaveNoProblem() throws Exception {
         List<String> problems = reportedProblems();
-        api.start(new HttpSettings("127.0.0.1", 0, false));
+        api.start(HttpFixtures.httpSettings("127.0.0.1", 0, false));
         org.awaitility.Awaitility.await().until(() -> problems.equals(List.of("none")));
     }
 
@@ -412,7 +412,7 @@ class AccessTest {
 
     @Test
     void anyAddressMayBeBoundWithAccounts() throws Exception {
-        api.start(new HttpSettings("0.0.0.0", 0, false, 0, null, accounts.settings()));
+        api.start(HttpFixtures.httpSettings("0.0.0.0", 0, false, 0, null, accounts.settings()));
 
         assertThat(request("GET /metrics").statusCode()).isEqualTo(401);
         assertThat(request("GET /metrics", token("viewer")).statusCode()).isEqualTo(200);
@@ -443,7 +443,7 @@ class AccessTest {
 
     @Test
     void telemetryAboveTheLimitIsRefusedPerClient() throws Exception {
-        api.start(new HttpSettings("127.0.0.1", 0, false, 2, null, accounts.settings()));
+        api.start(HttpFixtures.httpSettings("127.0.0.1", 0, false, 2, null, accounts.settings()));
         for (int i = 0; i < 4; i++) {
             assertThat(request("POST /api/v1/telemetry", token("ingest")).statusCode())
                     .isEqualTo(202);

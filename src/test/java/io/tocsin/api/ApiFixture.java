@@ -151,7 +151,7 @@ final class ApiFixture implements AutoCloseable {
 
     /** Starts the API on loopback. */
     ApiFixture start() throws Exception {
-        return start(new HttpSettings("127.0.0.1", 0, false));
+        return start(HttpFixtures.httpSettings("127.0.0.1", 0, false));
     }
 
     ApiFixture start(HttpSettings settings) throws Exception {

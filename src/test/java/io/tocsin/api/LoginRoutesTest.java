@@ -92,7 +92,8 @@ class LoginRoutesTest {
         Secret key = Secret.of("k".repeat(AccountsSettings.MIN_KEY_LENGTH));
         AccountsSettings accounts = new AccountsSettings(null, null, key, null, Duration.ofHours(12), oidc);
         api.answerCommands(0, null);
-        api.start(new HttpSettings("127.0.0.1", 0, false, 0, null, accounts, List.of(proxies)));
+        api.start(new HttpSettings(
+                "127.0.0.1", 0, false, 0, null, accounts, List.of(proxies), HttpSettings.ANSWER_LINKS));
     }
 
     private void start() throws Exception {
@@ -209,7 +210,7 @@ class LoginRoutesTest {
             AccountsSettings accounts =
                     new AccountsSettings(folder.resolve("users"), null, key, null, Duration.ofHours(12), now);
             try (ApiFixture changed = new ApiFixture()) {
-                changed.start(new HttpSettings("127.0.0.1", 0, false, 0, null, accounts));
+                changed.start(HttpFixtures.httpSettings("127.0.0.1", 0, false, 0, null, accounts));
                 assertThat(changed.call(HttpMethod.GET, "/api/v1/session", null, "Cookie", "tocsin_session=" + cookie)
                                 .statusCode())
                         .isEqualTo(401);
@@ -374,7 +375,7 @@ class LoginRoutesTest {
         try (ApiFixture other = new ApiFixture()) {
             Secret key = Secret.of("k".repeat(AccountsSettings.MIN_KEY_LENGTH));
             AccountsSettings same = new AccountsSettings(null, null, key, null, Duration.ofHours(12), behindProxy);
-            other.start(new HttpSettings("127.0.0.1", 0, false, 0, null, same));
+            other.start(HttpFixtures.httpSettings("127.0.0.1", 0, false, 0, null, same));
             other.now = other.now.plus(Duration.ofMinutes(15));
             assertThat(other.call(HttpMethod.GET, code, null, "Cookie", cookie).statusCode())
                     .isEqualTo(400);
@@ -423,7 +424,7 @@ class LoginRoutesTest {
         TestAccounts accounts = new TestAccounts(folder);
         AccountsSettings files = accounts.settings();
         String issuer = "http://127.0.0.1:" + FreePorts.free() + "/ops";
-        api.start(new HttpSettings(
+        api.start(HttpFixtures.httpSettings(
                 "127.0.0.1",
                 0,
                 false,

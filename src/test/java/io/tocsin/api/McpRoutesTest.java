@@ -126,7 +126,7 @@ class McpRoutesTest {
 
     @Test
     void reboundNameIsRefusedWhereAnyHostIsServedWithoutAccounts() throws Exception {
-        api.start(new HttpSettings("0.0.0.0", 0, true));
+        api.start(HttpFixtures.httpSettings("0.0.0.0", 0, true));
         JsonObject hello = request("initialize", new JsonObject());
         assertThat(send(hello, "Host", "other.example").statusCode()).isEqualTo(200);
         assertThat(send(hello, "Host", "localhost", "Origin", "http://localhost")

@@ -122,16 +122,16 @@ class OriginGuardTest {
 
     @Test
     void openAddressWithoutAccountsFailsTheStart() {
-        assertThatThrownBy(() -> api.start(new HttpSettings("0.0.0.0", 0, false)))
+        assertThatThrownBy(() -> api.start(HttpFixtures.httpSettings("0.0.0.0", 0, false)))
                 .hasMessageContaining("http.host: 0.0.0.0")
                 .hasMessageContaining("http.allow_anonymous: true");
-        assertThatThrownBy(() -> api.start(new HttpSettings("no.such.host.invalid", 0, false)))
+        assertThatThrownBy(() -> api.start(HttpFixtures.httpSettings("no.such.host.invalid", 0, false)))
                 .hasMessageContaining("is unknown");
     }
 
     @Test
     void openAddressIsServedIfAnonymousAccessIsAllowed() throws Exception {
-        api.start(new HttpSettings("0.0.0.0", 0, true));
+        api.start(HttpFixtures.httpSettings("0.0.0.0", 0, true));
 
         assertThat(api.call(HttpMethod.GET, "/-/healthy", null, "Host", "tocsin.example")
                         .statusCode())

@@ -194,7 +194,7 @@ class ServiceRoutesTest {
     @Test
     void onlyHealthIsServedBeforeOpen() throws Exception {
         ApiVerticle early = new ApiVerticle(
-                        new HttpSettings("127.0.0.1", 0, false),
+                        HttpFixtures.httpSettings("127.0.0.1", 0, false),
                         new Routes(api.vertx),
                         new ApiSources(
                                 api.ports.all,
@@ -225,7 +225,7 @@ class ServiceRoutesTest {
     void portInUseFailsTheStart() {
         assertThatThrownBy(() -> {
                     try (ApiFixture second = new ApiFixture()) {
-                        second.start(new HttpSettings("127.0.0.1", api.port, false));
+                        second.start(HttpFixtures.httpSettings("127.0.0.1", api.port, false));
                     }
                 })
                 .isInstanceOf(IllegalStateException.class)

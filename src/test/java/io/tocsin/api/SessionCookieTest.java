@@ -46,7 +46,14 @@ class SessionCookieTest {
             throws Exception {
         List<String> proxies = trusted == null ? List.of() : List.of(trusted);
         api.start(new HttpSettings(
-                "127.0.0.1", 0, false, 0, null, new TestAccounts(folder).http().accounts(), proxies));
+                "127.0.0.1",
+                0,
+                false,
+                0,
+                null,
+                new TestAccounts(folder).http().accounts(),
+                proxies,
+                HttpSettings.ANSWER_LINKS));
         List<String> headers = new ArrayList<>();
         if (proto != null) {
             headers.addAll(List.of("X-Forwarded-Proto", proto));

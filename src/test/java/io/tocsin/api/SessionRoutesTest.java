@@ -213,7 +213,7 @@ class SessionRoutesTest {
         String cookie = cookie(login("viewer", TestAccounts.PASSWORD));
         AccountsSettings same = accounts.settings();
         try (ApiFixture other = new ApiFixture()) {
-            other.start(new HttpSettings(
+            other.start(HttpFixtures.httpSettings(
                     "127.0.0.1",
                     0,
                     false,
@@ -234,7 +234,7 @@ class SessionRoutesTest {
         try (ApiFixture other = new ApiFixture()) {
             Queue<JsonObject> reports = new ConcurrentLinkedQueue<>();
             other.vertx.eventBus().<JsonObject>localConsumer(Address.PROBLEM, message -> reports.add(message.body()));
-            other.start(new HttpSettings(
+            other.start(HttpFixtures.httpSettings(
                     "127.0.0.1",
                     0,
                     false,

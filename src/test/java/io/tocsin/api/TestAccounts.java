@@ -64,6 +64,6 @@ final class TestAccounts {
     }
 
     HttpSettings http() {
-        return new HttpSettings("127.0.0.1", 0, false, 0, null, settings());
+        return HttpFixtures.httpSettings("127.0.0.1", 0, false, 0, null, settings());
     }
 }

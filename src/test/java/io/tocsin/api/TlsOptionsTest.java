@@ -39,7 +39,7 @@ class TlsOptionsTest {
     }
 
     private void start(Path cert, Path key) throws Exception {
-        api.start(new HttpSettings(
+        api.start(HttpFixtures.httpSettings(
                 "127.0.0.1", 0, false, 0, new TlsSettings(cert, key), new TestAccounts(folder).settings()));
     }
 

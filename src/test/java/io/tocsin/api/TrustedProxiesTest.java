@@ -28,7 +28,8 @@ class TrustedProxiesTest {
     /** The client that the audit log names for a request with this header. */
     private String client(List<String> proxies, String header) throws Exception {
         api.answerCommands(0, null);
-        api.start(new HttpSettings("127.0.0.1", 0, false, 0, null, AccountsSettings.NONE, proxies));
+        api.start(new HttpSettings(
+                "127.0.0.1", 0, false, 0, null, AccountsSettings.NONE, proxies, HttpSettings.ANSWER_LINKS));
         var request = api.client.request(HttpMethod.POST, "/api/v1/alerts/" + ApiFixture.ID + "/ack");
         for (String line : header.split("\\|")) {
             request.headers().add("X-Forwarded-For", line);
@@ -63,7 +64,15 @@ class TrustedProxiesTest {
     @Test
     void limitsCountEachClientBehindAProxy() throws Exception {
         api.withCollectors();
-        api.start(new HttpSettings("127.0.0.1", 0, false, 1, null, AccountsSettings.NONE, List.of("127.0.0.1")));
+        api.start(new HttpSettings(
+                "127.0.0.1",
+                0,
+                false,
+                1,
+                null,
+                AccountsSettings.NONE,
+                List.of("127.0.0.1"),
+                HttpSettings.ANSWER_LINKS));
         for (int i = 0; i < 2; i++) {
             assertThat(send("192.0.2.7")).isEqualTo(202);
         }

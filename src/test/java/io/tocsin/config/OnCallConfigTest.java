@@ -7,7 +7,6 @@ import io.tocsin.model.Severity;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallFixtures;
-import io.tocsin.oncall.OnCallReader;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Hours;

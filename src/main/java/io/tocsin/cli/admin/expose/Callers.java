@@ -4,7 +4,6 @@ import io.tocsin.cli.command.ApiClient;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.collect.checkin.CheckInsResponse;
-import io.tocsin.collect.webhook.IncomingWebhookReader;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.model.Text;
 import io.vertx.core.json.JsonObject;

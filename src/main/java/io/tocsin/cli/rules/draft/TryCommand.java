@@ -100,7 +100,8 @@ public final class TryCommand extends RemoteCommand {
         try (TryRunner runner =
                 new TryRunner(options, this::api, new ProgressBar(terminal, output.quiet()), terminal.clock())) {
             if (watch) {
-                return new WatchLoop(List.of(file), folder, null).run(terminal, changed -> answerAndGoOn(runner, folder));
+                return new WatchLoop(List.of(file), folder, null)
+                        .run(terminal, changed -> answerAndGoOn(runner, folder));
             }
             answer(runner, folder);
             return 0;
