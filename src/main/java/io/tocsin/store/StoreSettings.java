@@ -19,6 +19,11 @@ public record StoreSettings(
     /** The default of {@link #degradedAfter}. */
     public static final Duration DEGRADED_AFTER = Duration.ofSeconds(5);
 
+    /** An SQLite file, with the default {@link #degradedAfter} and retention. */
+    public static StoreSettings sqlite(String url, Path data) {
+        return new StoreSettings(url, data, DEGRADED_AFTER, null, RetentionSettings.DEFAULT);
+    }
+
     /** A database of a PostgreSQL server. */
     public static StoreSettings of(PostgresSettings server, Path data, Duration degradedAfter) {
         return new StoreSettings(server.url(), data, degradedAfter, server, RetentionSettings.DEFAULT);

@@ -13,7 +13,7 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.store.SqlStore;
-import io.tocsin.store.StoreFixtures;
+import io.tocsin.store.StoreSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -336,7 +336,7 @@ class RandomHistoryProperties {
             // process ids repeat, and an earlier build may have left its clusters
             Path data = Files.createTempDirectory(Path.of("target"), "histories-");
             sqlite = SqlStore.open(
-                    StoreFixtures.storeSettings(null, data),
+                    StoreSettings.sqlite(null, data),
                     new SimpleMeterRegistry(),
                     Clock.fixed(MonitorFixture.START, ZoneOffset.UTC));
         }

@@ -21,7 +21,7 @@ class DataFolderTest {
 
     private SqlStore open(String url, String data) {
         return SqlStore.open(
-                StoreFixtures.storeSettings(url, folder.resolve(data)),
+                StoreSettings.sqlite(url, folder.resolve(data)),
                 new SimpleMeterRegistry(),
                 Clock.fixed(Instant.parse("2026-01-01T00:00:00Z"), ZoneOffset.UTC));
     }

@@ -39,7 +39,7 @@ class RuleTextRetentionTest {
     private Store at(int day) {
         SqliteTemplate.copyTo(data);
         return SqlStore.open(
-                StoreFixtures.storeSettings("sqlite:" + data.resolve("tocsin.db"), data),
+                StoreSettings.sqlite("sqlite:" + data.resolve("tocsin.db"), data),
                 new SimpleMeterRegistry(),
                 Clock.fixed(day(day), ZoneOffset.UTC));
     }

@@ -168,8 +168,7 @@ class SharedDocumentsTest {
         Path restored = Files.createDirectory(folder.resolve("restored"));
 
         StoreFiles.copyDatabase(
-                StoreFixtures.storeSettings(null, folder.resolve("data")),
-                Files.createFile(restored.resolve("tocsin.db")));
+                StoreSettings.sqlite(null, folder.resolve("data")), Files.createFile(restored.resolve("tocsin.db")));
 
         try (Store copy = TestStores.sqlite(restored)) {
             assertThat(copy.documents(NOTES).all()).isEqualTo(Map.of("db", "slow"));

@@ -57,7 +57,7 @@ class SqliteFileTest {
 
     private SqlStore open(String url, Path data) {
         return SqlStore.open(
-                StoreFixtures.storeSettings(url, data), new SimpleMeterRegistry(), Clock.fixed(T0, ZoneOffset.UTC));
+                StoreSettings.sqlite(url, data), new SimpleMeterRegistry(), Clock.fixed(T0, ZoneOffset.UTC));
     }
 
     private void sql(Path file, String... statements) throws SQLException {
@@ -188,7 +188,7 @@ class SqliteFileTest {
         Path noLock = Files.createDirectories(dir.resolve("tocsin.lock/x"));
         Path noDatabase = Files.createDirectories(dir.resolve("tocsin.db-shm/x"));
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        StoreSettings settings = StoreFixtures.storeSettings("sqlite:" + dir.resolve("tocsin.db"), dir);
+        StoreSettings settings = StoreSettings.sqlite("sqlite:" + dir.resolve("tocsin.db"), dir);
         try (SqlStore store = SqlStore.open(settings, registry, Clock.fixed(T0, ZoneOffset.UTC))) {
             assertThat(store.problem()).get().asString().contains(dir.toString(), "alerts are kept in");
             assertThat(registry.get("tocsin_store_degraded").gauge().value()).isEqualTo(1);
@@ -587,10 +587,7 @@ class SqliteFileTest {
         SharedStoreMode mode =
                 new SharedStoreMode(LeaseHolder.of("self:1"), Duration.ofHours(1), Duration.ofSeconds(1), nanos::get);
         try (SqlStore store = SqlStore.shared(
-                StoreFixtures.storeSettings(null, dir),
-                new SimpleMeterRegistry(),
-                Clock.fixed(T0, ZoneOffset.UTC),
-                mode)) {
+                StoreSettings.sqlite(null, dir), new SimpleMeterRegistry(), Clock.fixed(T0, ZoneOffset.UTC), mode)) {
             done(store.heartbeat());
             assertThat(store.leases().olderThan(33, List.of())).containsExactly("a:1");
             assertThat(store.leases().olderThan(34, List.of())).containsExactly("a:1", "b:1");

@@ -37,7 +37,7 @@ class StoreFilesTest {
 
     private static void copy(Path running, Path copy) throws IOException {
         Files.createDirectories(copy.getParent());
-        StoreFiles.copyDatabase(StoreFixtures.storeSettings(null, running), Files.createFile(copy));
+        StoreFiles.copyDatabase(StoreSettings.sqlite(null, running), Files.createFile(copy));
     }
 
     @Test
@@ -169,7 +169,7 @@ class StoreFilesTest {
 
     @Test
     void interruptedRestoreIsRefused() throws IOException {
-        StoreSettings settings = StoreFixtures.storeSettings(null, data("half"));
+        StoreSettings settings = StoreSettings.sqlite(null, data("half"));
         try (StoreFiles files = StoreFiles.lock(settings)) {
             files.beginRestore();
         }

@@ -3,17 +3,12 @@ package io.tocsin.store;
 import io.tocsin.model.Notification;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Telemetry;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 
 /** Creates values of this package with defaults for what most tests leave open. */
 public final class StoreFixtures {
     private StoreFixtures() {}
-
-    public static StoreSettings storeSettings(String url, Path data) {
-        return new StoreSettings(url, data, StoreSettings.DEGRADED_AFTER, null, RetentionSettings.DEFAULT);
-    }
 
     /** One that leaves the stored readings as they are. */
     public static Transaction transaction(

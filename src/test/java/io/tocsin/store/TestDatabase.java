@@ -16,7 +16,7 @@ enum TestDatabase {
         @Override
         StoreSettings settings(Path data) {
             SqliteTemplate.copyTo(data);
-            return StoreFixtures.storeSettings(null, data);
+            return StoreSettings.sqlite(null, data);
         }
 
         @Override

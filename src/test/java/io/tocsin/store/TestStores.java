@@ -27,7 +27,7 @@ public final class TestStores {
     /** The same with the test's own clock. */
     public static SqlStore sqlite(Path folder, Clock clock) {
         SqliteTemplate.copyTo(folder);
-        return SqlStore.open(StoreFixtures.storeSettings(null, folder), new SimpleMeterRegistry(), clock);
+        return SqlStore.open(StoreSettings.sqlite(null, folder), new SimpleMeterRegistry(), clock);
     }
 
     /** Has the holder of a cluster in SQLite claim it again, in a way that its process does not know of. */

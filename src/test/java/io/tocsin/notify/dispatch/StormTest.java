@@ -84,7 +84,7 @@ class StormTest {
             settings = StoreSettings.of(PostgresServer.database(data), data, StoreSettings.DEGRADED_AFTER);
         } else {
             SqliteTemplate.copyTo(data);
-            settings = StoreFixtures.storeSettings(null, data);
+            settings = StoreSettings.sqlite(null, data);
         }
         open();
     }

@@ -5,7 +5,6 @@ import io.tocsin.collect.metrics.ExportersReader;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.evaluate.parse.RuleFolderListing;
 import io.tocsin.plugin.PluginReader;
-import io.tocsin.store.RetentionSettings;
 import io.tocsin.store.StoreFiles;
 import io.tocsin.store.StoreSettings;
 import java.io.File;
@@ -131,12 +130,7 @@ public final class FileLocations {
     }
 
     StoreSettings store() {
-        return new StoreSettings(
-                onServer() ? null : value("store.url"),
-                data,
-                StoreSettings.DEGRADED_AFTER,
-                null,
-                RetentionSettings.DEFAULT);
+        return StoreSettings.sqlite(onServer() ? null : value("store.url"), data);
     }
 
     Path rules() {
