@@ -1,10 +1,10 @@
 package io.tocsin;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.config.Settings;
 import io.tocsin.platform.files.TemporaryFolders;
 import io.tocsin.platform.log.ColourMode;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.platform.log.LogOutput;
 import io.tocsin.platform.process.HeapUpkeep;
 import io.tocsin.platform.process.JarOverwriteDetector;

@@ -1,8 +1,8 @@
 package io.tocsin;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.platform.call.ProgressWatch;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.platform.process.SystemdNotifier;
 import java.time.Duration;
 import java.util.concurrent.Executors;

@@ -1,16 +1,16 @@
 package io.tocsin;
 
 import io.tocsin.api.HttpSettings;
-import io.tocsin.bus.LogBlock;
-import io.tocsin.bus.ProductVersion;
 import io.tocsin.config.Settings;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.membership.Membership;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Text;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.platform.log.LogBlock;
+import io.tocsin.platform.process.ProductVersion;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;

@@ -81,7 +81,12 @@ class ArchitectureTest {
             "membership",
             "connect",
             "serve",
+            "tracking",
+            "sources",
             "platform",
+            "display",
+            "labels",
+            "recipients",
             "client",
             "bus",
             "model");
@@ -119,7 +124,7 @@ class ArchitectureTest {
         List<String> ours = new ArrayList<>(CORE.subList(CORE.indexOf(folder), CORE.size()));
         ours.addAll(
                 words(
-                        "model bus platform.call platform.json platform.settings evaluate.. oncall silence store store.kept store.outbox record monitor.port"));
+                        "model bus platform.call platform.json platform.settings evaluate.. oncall silence store store.kept store.outbox record monitor.port tracking sources display labels recipients"));
         usesOnly(
                 folder,
                 ours.stream().map(name -> "." + name).toList(),
@@ -217,26 +222,34 @@ class ArchitectureTest {
     /** Package, with two dots if those inside it count | packages of Tocsin that it may use | libraries | reason. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            model            |                                        | javax.crypto.. com.google.re2j.. org.yaml.snakeyaml.reader | the model is a library for other applications: no I/O, no clock, no logging
+            model            |                                        | javax.crypto.. com.google.re2j..            | the model is a library for other applications: no I/O, no clock, no logging
             bus              | model                                  | io.vertx.core.. com.fasterxml.jackson.. | addresses and JSON are a library for other applications: no Drools, no SQL, no HTTP
             client           | model bus                              | io.vertx.core io.vertx.core.buffer io.vertx.core.http io.vertx.core.net javax.security.auth.x500 io.vertx.core.eventbus io.vertx.core.json io.vertx.core.spi.cluster io.vertx.spi.cluster.hazelcast com.hazelcast.. | it runs in other applications, also with Vert.x 4.5
+            tracking         | model labels                           |                                         | what is tracked of an alert is a value, whoever stores or shows it
+            tracking.json    | model bus labels tracking              | io.vertx.core.json                      | the store, recordings and the API share one form
+            sources          | model bus                              |                                         | collectors, scenarios and the monitor read series alike
+            display          | model                                  |                                         | an alert reads the same wherever it is shown
+            labels           | model                                  |                                         | a matcher means the same wherever it is written
+            recipients       | model                                  |                                         | configuration, rotas and store use the same names
+            platform.time    | model                                  |                                         | times are read and written alike everywhere
+            platform.secret  |                                        |                                         | secrets are kept alike, whatever they are for
             platform.clock   |                                        | io.vertx.core..                         | clock and timers are one argument, whatever they are for
             platform.binary  |                                        |                                         | bytes are encoded alike wherever they are kept
-            platform.files   |                                        |                                         | whole files are written alike everywhere, whatever they are for
+            platform.files   | model                                  | org.yaml.snakeyaml.reader               | whole files are written alike everywhere, whatever they are for
             platform.execute |                                        |                                         | commands have the same limits whatever they are for
-            silence          | model platform.settings                |                                         | what suppresses an alert is a pure function
+            silence          | model platform.settings labels platform.time |                                         | what suppresses an alert is a pure function
             plugin           | model bus platform..                   | io.vertx.core.. io.micrometer.. io.netty.. | a user's verticle reaches Tocsin by the event bus alone
-            store.outbox     | model                                  |                                         | what a receiver is told is decided without SQL, threads and clock
-            oncall           | model silence platform.json platform.settings |                                         | who is notified at a time is a pure function
-            evaluate..       | model oncall silence platform.binary   | org.kie.. org.drools.. org.objectweb.asm.. com.github.javaparser.. | rules decide by facts alone: no bus, no store, no clock
+            store.outbox     | model tracking recipients              |                                         | what a receiver is told is decided without SQL, threads and clock
+            oncall           | model silence platform.json platform.settings recipients platform.time |                                         | who is notified at a time is a pure function
+            evaluate..       | model oncall silence platform.binary tracking sources display labels platform.files | org.kie.. org.drools.. org.objectweb.asm.. com.github.javaparser.. | rules decide by facts alone: no bus, no store, no clock
             evaluate.exceptions | model                               |                                         | which exceptions apply depends on names and labels alone
-            evaluate.routes  | model oncall silence                   |                                         | which rows fit an alert at a time is a pure function
-            monitor.alert    | model                                  |                                         | the lifecycle is a pure function
-            monitor.earlier  | model monitor.alert                    |                                         | old alerts are converted by pure functions
-            monitor.outage   | model evaluate.. silence monitor.alert monitor.registry monitor.coverage |                        | outages are found from alerts, which only rules and lifecycle change
-            monitor.plan     | model oncall store.outbox              |                                         | who is told of a change is decided without SQL, threads and clock
-            monitor.simulate | model bus platform.json evaluate.. oncall silence monitor monitor.registry monitor.teams monitor.notifications store store.outbox | io.vertx.core.json           | runs monitors off line: no clock, no bus, no disk
-            collect..        | model bus platform.. serve connect membership store store.kept | io.vertx.. io.micrometer.. io.netty.. com.. oshi.. javax.. org.htmlunit.cyberneko.. org.xml.sax.. | a source knows neither rules nor receivers
+            evaluate.routes  | model oncall silence tracking labels   |                                         | which rows fit an alert at a time is a pure function
+            monitor.alert    | model tracking sources display         |                                         | the lifecycle is a pure function
+            monitor.earlier  | model monitor.alert tracking display   |                                         | old alerts are converted by pure functions
+            monitor.outage   | model evaluate.. silence monitor.alert monitor.registry monitor.coverage tracking sources labels |                        | outages are found from alerts, which only rules and lifecycle change
+            monitor.plan     | model oncall store.outbox tracking sources display recipients |                                         | who is told of a change is decided without SQL, threads and clock
+            monitor.simulate | model bus platform.json evaluate.. oncall silence monitor monitor.registry monitor.teams monitor.notifications store store.outbox tracking sources labels platform.time | io.vertx.core.json           | runs monitors off line: no clock, no bus, no disk
+            collect..        | model bus platform.. serve connect membership store store.kept sources display labels | io.vertx.. io.micrometer.. io.netty.. com.. oshi.. javax.. org.htmlunit.cyberneko.. org.xml.sax.. | a source knows neither rules nor receivers
             """)
     void decidesWithoutTheRest(String area, String ours, String libraries, String reason) {
         List<String> names = words(ours).stream().map(name -> "." + name).toList();
@@ -269,14 +282,14 @@ class ArchitectureTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             evaluate.declared | model                                   | org.kie.api.. org.objectweb.asm..    | makes the classes of declared facts, which the parser needs already
-            evaluate.parse  | evaluate.declared evaluate.exceptions      | org.kie.api.. org.drools.drl.. org.kie.internal.builder.conf | reads the text of rules by its syntax tree; the parser takes its language level from that one internal package
-            evaluate.tables | evaluate.parse evaluate.routes evaluate.exceptions | org.kie.api..                  | reads tables, and writes the rules that their rows stand for
-            evaluate.checks | evaluate.parse evaluate.tables               | org.kie.api.. org.drools.drl..       | judges rules by their text
-            evaluate.earlier | evaluate.parse evaluate.routes            | org.kie.api.. org.drools.drl..       | adapts the texts and annotations of earlier releases
-            evaluate.rules  | evaluate.earlier evaluate.parse evaluate.tables evaluate.checks evaluate.routes evaluate.exceptions | org.kie.api.. org.drools.drl.. | loads a folder without compiling it
-            evaluate.engine | evaluate.declared evaluate.parse evaluate.rules evaluate.exceptions         | org.kie.. org.drools.. org.objectweb.asm.. | everything beyond the public API of Drools is here, so that an upgrade concerns one folder
+            evaluate.parse  | evaluate.declared evaluate.exceptions sources display labels platform.files | org.kie.api.. org.drools.drl.. org.kie.internal.builder.conf | reads the text of rules by its syntax tree; the parser takes its language level from that one internal package
+            evaluate.tables | evaluate.parse evaluate.routes evaluate.exceptions sources display labels | org.kie.api..                  | reads tables, and writes the rules that their rows stand for
+            evaluate.checks | evaluate.parse evaluate.tables display labels | org.kie.api.. org.drools.drl..       | judges rules by their text
+            evaluate.earlier | evaluate.parse evaluate.routes display    | org.kie.api.. org.drools.drl..       | adapts the texts and annotations of earlier releases
+            evaluate.rules  | evaluate.earlier evaluate.parse evaluate.tables evaluate.checks evaluate.routes evaluate.exceptions sources display labels | org.kie.api.. org.drools.drl.. | loads a folder without compiling it
+            evaluate.engine | evaluate.declared evaluate.parse evaluate.rules evaluate.exceptions display | org.kie.. org.drools.. org.objectweb.asm.. | everything beyond the public API of Drools is here, so that an upgrade concerns one folder
             evaluate.why    | evaluate.parse evaluate.rules evaluate.engine evaluate.exceptions | org.kie.api.. org.drools.model.. com.github.javaparser.. | explains a rule by its model
-            evaluate        | evaluate.declared evaluate.earlier evaluate.routes evaluate.exceptions evaluate.parse evaluate.tables evaluate.rules evaluate.engine evaluate.why platform.binary | org.kie.api.. org.drools.model..    | runs sessions by the public API
+            evaluate        | evaluate.declared evaluate.earlier evaluate.routes evaluate.exceptions evaluate.parse evaluate.tables evaluate.rules evaluate.engine evaluate.why platform.binary tracking sources display labels | org.kie.api.. org.drools.model..    | runs sessions by the public API
             """)
     void evaluateIsLayered(String area, String ours, String drools, String reason) {
         List<String> allowed =
@@ -439,6 +452,13 @@ class ArchitectureTest {
             strings = {
                 "model",
                 "bus",
+                "tracking",
+                "sources",
+                "display",
+                "labels",
+                "recipients",
+                "platform.time",
+                "platform.secret",
                 "platform.call",
                 "platform.execute",
                 "platform.settings",
@@ -600,6 +620,13 @@ class ArchitectureTest {
                 Map.entry("RotaJson$LayerJson", row),
                 Map.entry("AuditLog$Entry", row),
                 Map.entry("AlertSummary", row),
+                Map.entry("AffectedTeam", row),
+                Map.entry("GroupState", row),
+                Map.entry("LifecycleState", row),
+                Map.entry("Notification", row),
+                Map.entry("Silence", row),
+                Map.entry("StoredFinding", row),
+                Map.entry("Transition", row),
                 Map.entry("ClusterSnapshot", "one component a table that a claim reads"),
                 Map.entry("Transaction", "one component a table that a step writes"),
                 Map.entry("History$Query", "the parameters of GET /api/v1/alerts"),

@@ -7,8 +7,8 @@ import io.tocsin.collect.metrics.MetricSeries;
 import io.tocsin.collect.metrics.MetricType;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
-import io.tocsin.model.Budget;
 import io.tocsin.model.Telemetry;
+import io.tocsin.sources.HeapBudget;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +32,7 @@ final class ConversionBench {
             ExporterSettings.NONE,
             Set.of(),
             1_000_000,
-            Budget.unlimited(),
+            HeapBudget.unlimited(),
             new SimpleMeterRegistry());
     private final List<MetricSeries> series = new ArrayList<>(SERIES);
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");

@@ -2,9 +2,9 @@ package io.tocsin.bench;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Metric;
 import io.tocsin.monitor.registry.Step;
+import io.tocsin.tracking.ChangeKind;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;

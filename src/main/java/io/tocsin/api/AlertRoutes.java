@@ -2,7 +2,6 @@ package io.tocsin.api;
 
 import io.tocsin.bus.AlertJson;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.platform.call.Port;
@@ -12,6 +11,7 @@ import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
 import io.tocsin.store.History;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -102,7 +102,7 @@ final class AlertRoutes {
     }
 
     /** The stored alert with this id; fails with 404 if there is none. */
-    static Life stored(History history, String id) {
+    static StoredAlert stored(History history, String id) {
         return history.life(id)
                 .orElseThrow(() -> HttpFault.notFound(
                         "there is no alert " + HttpFault.quoted(id) + "; GET /api/v1/alerts lists the stored ones"));

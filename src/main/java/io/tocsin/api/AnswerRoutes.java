@@ -16,15 +16,12 @@ import io.tocsin.api.answer.SingleUse;
 import io.tocsin.api.runbook.Runbooks;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.Failure;
+import io.tocsin.display.AlertLinks;
+import io.tocsin.display.EffectsText;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertLinks;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.EffectsText;
-import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.model.Transition;
 import io.tocsin.notify.Answer;
 import io.tocsin.notify.TestPage;
 import io.tocsin.platform.call.Refusals;
@@ -34,6 +31,9 @@ import io.tocsin.serve.RequestBody;
 import io.tocsin.serve.Responses;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.store.kept.UsedLink;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -293,10 +293,10 @@ final class AnswerRoutes {
 
     private LinkState stored(Link link) {
         boolean stored = sources.readiness().get().store();
-        Optional<Life> life = sources.history().latestReturn(link.alertId());
+        Optional<StoredAlert> life = sources.history().latestReturn(link.alertId());
         return new LinkState(
                 stored,
-                life.map(Life::alert).orElse(null),
+                life.map(StoredAlert::alert).orElse(null),
                 life.filter(one -> one.awaitsReturn(clock.instant())).isPresent(),
                 uses.find(link).orElse(null),
                 life.map(one -> AlertGroup.read(

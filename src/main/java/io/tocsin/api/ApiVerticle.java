@@ -7,15 +7,14 @@ import io.tocsin.api.answer.PressJudge;
 import io.tocsin.api.answer.SingleUse;
 import io.tocsin.api.runbook.Runbooks;
 import io.tocsin.bus.Failure;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.probe.ProbeHistory;
 import io.tocsin.connect.ProxySettings;
-import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.StatusReport;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.report.Reports;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
@@ -27,6 +26,7 @@ import io.tocsin.store.kept.AuditLog;
 import io.tocsin.store.kept.NoteStore;
 import io.tocsin.store.kept.RecordStore;
 import io.tocsin.store.kept.UsedLink;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -290,7 +290,7 @@ public final class ApiVerticle extends VerticleBase {
         routes.add(new McpRoutes(reads, sources.clock()).routes());
         routes.add(new PageRoutes(page).routes());
         Answers answers = security.answers(
-                ports, id -> reads.read(() -> sources.history().life(id).map(Life::alert)));
+                ports, id -> reads.read(() -> sources.history().life(id).map(StoredAlert::alert)));
         DigestAnswers digests = new DigestAnswers(
                 answers,
                 ports.monitor().queries().caller(),

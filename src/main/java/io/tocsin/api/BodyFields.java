@@ -1,7 +1,7 @@
 package io.tocsin.api;
 
-import io.tocsin.bus.CommandKeys;
 import io.tocsin.model.Text;
+import io.tocsin.serve.CommandKeys;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.RequestBody;
 import io.tocsin.serve.RequestParameters;

@@ -1,6 +1,5 @@
 package io.tocsin.api;
 
-import io.tocsin.bus.CommandKeys;
 import io.tocsin.model.Change;
 import io.tocsin.model.Head;
 import io.tocsin.model.Rules;
@@ -8,6 +7,7 @@ import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.CommandReader;
 import io.tocsin.monitor.port.Commands;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.CommandKeys;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
 import io.vertx.ext.web.RoutingContext;

@@ -1,23 +1,23 @@
 package io.tocsin.api;
 
-import io.tocsin.bus.CommandKeys;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.PageAlert;
-import io.tocsin.model.Tokens;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.CommandReader;
 import io.tocsin.monitor.port.Commands;
+import io.tocsin.platform.secret.Tokens;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.CommandKeys;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
 import io.tocsin.store.History;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -81,7 +81,7 @@ final class ColleaguePageRoutes {
                 ctx, reads.read(() -> progress(AlertRoutes.stored(history, id)).toBuffer()));
     }
 
-    private JsonObject progress(Life life) {
+    private JsonObject progress(StoredAlert life) {
         Alert page = life.alert();
         if (!PageAlert.is(page)) {
             throw HttpFault.notFound("alert " + page.id() + " is not the page of a colleague");

@@ -1,12 +1,12 @@
 package io.tocsin.api;
 
-import io.tocsin.bus.CommandKeys;
 import io.tocsin.model.Ack;
 import io.tocsin.model.Limit;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.Commands;
 import io.tocsin.notify.Answer;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.CommandKeys;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;

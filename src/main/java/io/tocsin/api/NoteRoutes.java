@@ -1,13 +1,13 @@
 package io.tocsin.api;
 
 import io.tocsin.bus.AlertJson;
-import io.tocsin.bus.CommandKeys;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Tokens;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.platform.secret.Tokens;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.CommandKeys;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;

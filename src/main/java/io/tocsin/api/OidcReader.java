@@ -2,7 +2,7 @@ package io.tocsin.api;
 
 import io.tocsin.api.access.OidcSettings;
 import io.tocsin.api.access.Role;
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.platform.settings.Addresses;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.silence.AccountScope;

@@ -1,15 +1,15 @@
 package io.tocsin.api;
 
-import io.tocsin.bus.CommandKeys;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Sha256;
-import io.tocsin.model.Tokens;
 import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.service.OnCallRequests;
 import io.tocsin.oncall.service.OnCallResponse.NewFeed;
 import io.tocsin.oncall.service.OnCallResponse.TakeoverEntry;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.secret.Tokens;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.CommandKeys;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;

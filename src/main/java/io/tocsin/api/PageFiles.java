@@ -1,6 +1,6 @@
 package io.tocsin.api;
 
-import io.tocsin.bus.ProductVersion;
+import io.tocsin.platform.process.ProductVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

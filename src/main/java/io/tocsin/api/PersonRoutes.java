@@ -1,10 +1,10 @@
 package io.tocsin.api;
 
-import io.tocsin.bus.CommandKeys;
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.service.WayRequests;
 import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.CommandKeys;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;
@@ -88,10 +88,10 @@ final class PersonRoutes {
         BodyFields fields = BodyFields.of(ctx, CommandKeys.of("phone", "way"), "{\"phone\": \"+43 660 1234567\"}");
         String number = fields.secret("phone", MAX_TEXT_LENGTH);
         String word = fields.optional("way", MAX_TEXT_LENGTH);
-        WayKind way = word == null
+        ContactMethodKind way = word == null
                 ? null
-                : WayKind.named(word)
-                        .filter(WayKind::needsNumber)
+                : ContactMethodKind.named(word)
+                        .filter(ContactMethodKind::needsNumber)
                         .orElseThrow(() ->
                                 HttpFault.invalid("way: found " + HttpFault.quoted(word) + "; allowed: sms, call"));
         auditNumber(ctx, person, number);

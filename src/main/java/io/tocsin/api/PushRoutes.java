@@ -2,13 +2,13 @@ package io.tocsin.api;
 
 import io.tocsin.api.access.AccessControl;
 import io.tocsin.api.access.Role;
-import io.tocsin.bus.CommandKeys;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Secret;
 import io.tocsin.notify.webpush.PushDevices;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.BodyLimit;
+import io.tocsin.serve.CommandKeys;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;

@@ -1,6 +1,6 @@
 package io.tocsin.api;
 
-import io.tocsin.model.RuleInfo;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.monitor.port.Query;
 import io.tocsin.platform.call.Port;

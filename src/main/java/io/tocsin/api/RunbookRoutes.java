@@ -2,8 +2,8 @@ package io.tocsin.api;
 
 import io.tocsin.api.runbook.Runbook;
 import io.tocsin.api.runbook.Runbooks;
+import io.tocsin.display.AlertLinks;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertLinks;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;

@@ -6,7 +6,7 @@ import io.tocsin.api.access.AuditWriter;
 import io.tocsin.api.access.Identity;
 import io.tocsin.api.access.PasswordVerifier;
 import io.tocsin.api.access.SessionRevocation;
-import io.tocsin.bus.SilenceJson;
+import io.tocsin.monitor.port.SilenceJson;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;

@@ -1,8 +1,8 @@
 package io.tocsin.api;
 
-import io.tocsin.bus.CommandKeys;
 import io.tocsin.monitor.port.SilenceRequests;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.CommandKeys;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;

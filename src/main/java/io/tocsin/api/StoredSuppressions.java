@@ -5,13 +5,13 @@ import static io.tocsin.model.Rules.time;
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
-import io.tocsin.model.Tracking;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -21,15 +21,15 @@ import java.util.List;
 /** What suppresses an alert's notifications or delays its next state, as far as the store knows. */
 final class StoredSuppressions {
     private final JsonArray found = new JsonArray();
-    private final Life life;
+    private final StoredAlert life;
     private final Instant now;
 
-    private StoredSuppressions(Life life, Instant now) {
+    private StoredSuppressions(StoredAlert life, Instant now) {
         this.life = life;
         this.now = now;
     }
 
-    static JsonArray of(Life life, List<Notification> notifications, Instant now) {
+    static JsonArray of(StoredAlert life, List<Notification> notifications, Instant now) {
         StoredSuppressions all = new StoredSuppressions(life, now);
         if (life.alert().open()) {
             life.because().forEach(all::hold);
@@ -39,8 +39,8 @@ final class StoredSuppressions {
         return all.found;
     }
 
-    private void hold(Because because) {
-        for (Tracking.Hold hold : life.tracking().holds()) {
+    private void hold(StoredFinding because) {
+        for (LifecycleState.Hold hold : life.tracking().holds()) {
             if (!hold.rule().equals(because.rule().name()) || hold.severity() != because.severity()) {
                 continue;
             }

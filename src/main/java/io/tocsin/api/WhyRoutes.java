@@ -3,11 +3,8 @@ package io.tocsin.api;
 import io.tocsin.api.answer.AlertGroup;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.TelemetryJson;
-import io.tocsin.model.Because;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.model.DidYouMean;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.monitor.port.Query;
@@ -21,6 +18,10 @@ import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.store.History;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.json.HistoryJson;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -191,7 +192,7 @@ final class WhyRoutes {
                 reads.read(() -> group(AlertRoutes.stored(history, id), scope).toBuffer()));
     }
 
-    private JsonObject group(Life life, AccountScope scope) {
+    private JsonObject group(StoredAlert life, AccountScope scope) {
         return AlertGroup.read(history, life, null, scope, clock.instant()).json();
     }
 
@@ -218,7 +219,7 @@ final class WhyRoutes {
                 .otherwise(why);
     }
 
-    private JsonObject why(Life life, AccountScope scope) {
+    private JsonObject why(StoredAlert life, AccountScope scope) {
         JsonObject document = AlertJson.encode(life.alert());
         JsonObject summary = new JsonObject();
         SUMMARY_FIELDS.forEach(name -> summary.put(name, document.getValue(name)));
@@ -236,19 +237,19 @@ final class WhyRoutes {
     }
 
     /** Adds the alert's transitions and notifications. */
-    static JsonObject addHistory(JsonObject json, History history, Life life, List<Notification> notifications) {
+    static JsonObject addHistory(JsonObject json, History history, StoredAlert life, List<Notification> notifications) {
         JsonArray transitions = new JsonArray();
-        history.transitions(life.alert().id()).forEach(transition -> transitions.add(AlertJson.encode(transition)));
+        history.transitions(life.alert().id()).forEach(transition -> transitions.add(HistoryJson.encode(transition)));
         JsonArray sent = new JsonArray();
-        notifications.forEach(notification -> sent.add(AlertJson.encode(notification)));
+        notifications.forEach(notification -> sent.add(HistoryJson.encode(notification)));
         return json.put("transitions", transitions).put("notifications", sent);
     }
 
-    private JsonObject reason(String ruleHash, Because reason) {
+    private JsonObject reason(String ruleHash, StoredFinding reason) {
         String hash = reason.ruleHash() == null ? ruleHash : reason.ruleHash();
         String text =
                 history.rule(hash, reason.rule().name()).map(RuleInfo::text).orElse(null);
-        JsonObject json = AlertJson.encode(reason);
+        JsonObject json = HistoryJson.encode(reason);
         return new JsonObject()
                 .put("rule", json.remove("rule"))
                 .put("text", text)

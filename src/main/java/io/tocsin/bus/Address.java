@@ -63,7 +63,7 @@ public final class Address {
     public static final String ALERT_ESCALATION = "tocsin.alerts.escalation";
 
     /**
-     * Anyone → owner, request. {@code {alert_id, acknowledged_by, message?, for?}}, checked as {@link CommandKeys} says;
+     * Anyone → owner, request. {@code {alert_id, acknowledged_by, message?, for?}}, checked as {@code CommandKeys} says;
      * reply: the alert, or a failure with the reason.
      */
     public static final String COMMAND_ACK = "tocsin.command.ack";
@@ -99,7 +99,7 @@ public final class Address {
     public static final String CRITICAL = "tocsin.local.critical";
 
     /**
-     * Collectors → router, local request. A {@link TelemetryBatch}; reply once evaluated and committed: null, or the
+     * Collectors → router, local request. A {@code TelemetryBatch}; reply once evaluated and committed: null, or the
      * names of clusters that were refused because there are too many; or a failure.
      */
     public static final String INTAKE = "tocsin.local.intake";

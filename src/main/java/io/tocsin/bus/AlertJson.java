@@ -5,17 +5,14 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertNames;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
 import io.tocsin.model.Incident;
 import io.tocsin.model.LimitType;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Symptom;
 import io.tocsin.model.TeamAcks;
-import io.tocsin.model.Transition;
 import io.tocsin.model.Wire;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -34,23 +31,23 @@ public final class AlertJson {
     private static final Choices<LimitType> LIMIT_TYPE = Choices.of(LimitType.values());
 
     /** The field of a suppression that only stored alerts have. */
-    static final String WAIT_AFTER = "wait_after";
+    public static final String WAIT_AFTER = "wait_after";
 
     /** Another such field, which is absent unless it is true. */
-    static final String LIKELY = "likely";
+    public static final String LIKELY = "likely";
 
     /** Two more, with the type and the subject of a cause. */
-    static final String CAUSE_TYPE = "cause_type";
+    public static final String CAUSE_TYPE = "cause_type";
 
-    static final String CAUSE_SUBJECT = "cause_subject";
+    public static final String CAUSE_SUBJECT = "cause_subject";
 
     /** The field with the basis of a resolution, which only stored alerts have. */
-    static final String BASIS = "resolved_basis";
+    public static final String BASIS = "resolved_basis";
 
     private AlertJson() {}
 
     /** The constant of a stored name; null if it is absent, or only a later version knows it. */
-    static <E extends Enum<E>> E named(E[] constants, Object name) {
+    public static <E extends Enum<E>> E named(E[] constants, Object name) {
         return Stream.of(constants)
                 .filter(one -> one.name().equals(name))
                 .findFirst()
@@ -195,7 +192,7 @@ public final class AlertJson {
                 f.anyNumber("fired_value"),
                 suppression(json.getJsonObject("suppression")),
                 incident(json.getJsonObject("incident")),
-                f.maps("node_labels").stream().map(LabelsJson::labels).toList());
+                f.maps("node_labels").stream().map(JsonValues::labels).toList());
     }
 
     private static JsonObject incident(Incident incident) {
@@ -312,7 +309,7 @@ public final class AlertJson {
                 f.get("annotations") == null ? null : f.labels("annotations"));
     }
 
-    static RuleRef rule(Fields f) {
+    public static RuleRef rule(Fields f) {
         return new RuleRef(f.text("name"), f.text("file"), f.required("line").intValue());
     }
 
@@ -360,74 +357,8 @@ public final class AlertJson {
                 .put("timestamp", Times.text(ack.at()));
     }
 
-    /** The {@code alert_escalation} message of a transition that raised the level. */
-    public static JsonObject escalation(Alert alert, Transition transition) {
-        return new JsonObject()
-                .put("type", "alert_escalation")
-                .put("original_alert_id", alert.id())
-                .put("escalation_level", alert.level())
-                .put("escalated_to", new JsonArray(new ArrayList<>(transition.to())))
-                .put("escalation_reason", transition.detail())
-                .put("timestamp", Times.text(transition.at()));
-    }
-
-    /** One transition of an alert's history. */
-    public static JsonObject encode(Transition transition) {
-        return new JsonObject()
-                .put("alert_id", transition.alertId())
-                .put("revision", transition.revision())
-                .put("kind", transition.kind().wire())
-                .put("at", Times.text(transition.at()))
-                .put("cause", wire(transition.cause()))
-                .put("detail", transition.detail())
-                .put("by", transition.by())
-                .put("to", new JsonArray(new ArrayList<>(transition.to())));
-    }
-
-    /** A notification with its attempts, without the alert. */
-    public static JsonObject encode(Notification notification) {
-        return new JsonObject()
-                .put("receiver", notification.receiver())
-                .put("change", notification.change().wire())
-                .put("detail", notification.detail())
-                .put("state", notification.state().wire())
-                .put("state_detail", notification.stateDetail())
-                .put("created_at", Times.text(notification.createdAt()))
-                .put("next_attempt_at", Times.text(notification.nextAttemptAt()))
-                .put("revision", notification.revision())
-                .put("attempts", attempts(notification.attempts()));
-    }
-
-    static JsonArray attempts(List<Notification.Attempt> attempts) {
-        JsonArray json = new JsonArray();
-        attempts.forEach(attempt -> json.add(new JsonObject()
-                .put("at", Times.text(attempt.at()))
-                .put("took_ms", attempt.tookMs())
-                .put("outcome", attempt.outcome())
-                .put("detail", attempt.detail())));
-        return json;
-    }
-
     /** A fact for display: a reading, a source, a topology, a trend, a short form of an alert, or a plain value. */
     public static JsonObject fact(Object fact) {
         return FactJson.encode(fact);
-    }
-
-    /** One reason of an alert with the facts that its rule matched. */
-    public static JsonObject encode(Because because) {
-        JsonArray facts = new JsonArray();
-        because.facts().forEach(fact -> facts.add(FactJson.encode(fact)));
-        JsonObject json = new JsonObject()
-                .put("rule", rule(because.rule()))
-                .put("severity", because.severity().wire())
-                .put("message", because.message())
-                .put("hold_for", Times.text(because.holdFor()))
-                .put("quiet_for", Times.text(because.quietFor()))
-                .put("facts", facts)
-                .put("omitted", because.omitted());
-        if (because.ruleHash() != null) {
-            json.put("rule_hash", because.ruleHash());
-        }
-        return because.lostAt() == null ? json : json.put("lost_at", Times.text(because.lostAt()));
     }
 }

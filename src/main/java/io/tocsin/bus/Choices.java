@@ -4,8 +4,11 @@ import io.tocsin.model.Wire;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The values of a closed choice by their names in JSON. */
-final class Choices<E extends Wire> {
+/**
+ * The values of a closed choice by their names in JSON. Internal: not for rules or other applications, as any version
+ * may change it.
+ */
+public final class Choices<E extends Wire> {
     private final Map<String, E> words;
     private final String allowed;
 
@@ -15,7 +18,7 @@ final class Choices<E extends Wire> {
     }
 
     @SafeVarargs
-    static <E extends Wire> Choices<E> of(E... constants) {
+    public static <E extends Wire> Choices<E> of(E... constants) {
         Map<String, E> words = new LinkedHashMap<>();
         for (E constant : constants) {
             words.put(constant.wire(), constant);
@@ -24,7 +27,7 @@ final class Choices<E extends Wire> {
     }
 
     /** The value with this name; null if there is none. */
-    E find(String word) {
+    public E find(String word) {
         return words.get(word);
     }
 

@@ -32,7 +32,7 @@ public record Decoded(List<Telemetry> accepted, List<Rejected> rejected, String 
 
     /** Derives the cluster from the messages. */
     public Decoded(List<Telemetry> accepted, List<Rejected> rejected) {
-        this(accepted, rejected, TelemetryBatch.only(accepted), List.of());
+        this(accepted, rejected, clusterOf(accepted), List.of());
     }
 
     /** The same result after some of the valid messages were refused. */
@@ -62,5 +62,18 @@ public record Decoded(List<Telemetry> accepted, List<Rejected> rejected, String 
                 errors.add(new JsonObject().put("index", message.index()).put("error", message.error())));
         JsonObject reply = new JsonObject().put("accepted", accepted.size()).put("rejected", errors);
         return warnings.isEmpty() ? reply : reply.put("warnings", new JsonArray(warnings));
+    }
+
+    /** The monitored cluster of all messages; null if there are several, or no message. */
+    public static String clusterOf(List<Telemetry> messages) {
+        String cluster = null;
+        for (Telemetry one : messages) {
+            if (cluster == null) {
+                cluster = one.cluster();
+            } else if (!cluster.equals(one.cluster())) {
+                return null;
+            }
+        }
+        return cluster;
     }
 }

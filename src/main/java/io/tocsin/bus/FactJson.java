@@ -29,8 +29,10 @@ import java.util.stream.Stream;
 /**
  * Facts that rules matched, as they are stored and shown. Readings, sources, topologies, trends, windows and totals survive a round
  * trip.
+ *
+ * <p>Internal: not for rules or other applications, as any version may change it.
  */
-final class FactJson {
+public final class FactJson {
     /** The largest JSON of one fact, in characters; a larger one loses its free-form object. */
     static final int MAX_FACT = 8 * 1024;
 
@@ -38,7 +40,7 @@ final class FactJson {
 
     private FactJson() {}
 
-    static JsonObject encode(Object fact) {
+    public static JsonObject encode(Object fact) {
         if (fact instanceof Reading reading) {
             return bounded(telemetry(reading));
         }
@@ -141,7 +143,7 @@ final class FactJson {
     }
 
     /** Telemetry with the fields that messages on the bus do not have. */
-    static JsonObject telemetry(Telemetry telemetry) {
+    public static JsonObject telemetry(Telemetry telemetry) {
         JsonObject json = TelemetryEncoder.encode(telemetry);
         if (telemetry.receivedAt() != null) {
             json.put("received_at", Times.text(telemetry.receivedAt()));
@@ -178,7 +180,7 @@ final class FactJson {
         return json;
     }
 
-    static Object decode(Map<?, ?> map) {
+    public static Object decode(Map<?, ?> map) {
         Fields f = Fields.stored("fact", map);
         return switch (String.valueOf(map.get("type"))) {
             case "source" ->
@@ -236,7 +238,7 @@ final class FactJson {
     }
 
     /** The inverse of {@link #telemetry(Telemetry)}. */
-    static Telemetry telemetry(Map<?, ?> map) {
+    public static Telemetry telemetry(Map<?, ?> map) {
         String type = TelemetryDecoder.typeName(map.get("type"));
         Fields f = Fields.stored(type, map);
         Instant timestamp = f.time("timestamp");

@@ -13,8 +13,10 @@ import java.util.Set;
 /**
  * Reads the fields of one JSON object with their expected types; an absent field and null are the same. Stored objects
  * are read as they are; received ones are checked against limits and made safe to print.
+ *
+ * <p>Internal: not for rules or other applications, as any version may change it.
  */
-final class Fields {
+public final class Fields {
     /** The longest free text, in characters; the rest is cut off. Also the longest value of a label. */
     @Limit("characters of a free text or a label's value")
     static final int MAX_TEXT = 4096;
@@ -39,12 +41,12 @@ final class Fields {
     }
 
     /** Fields of an object that Tocsin wrote. */
-    static Fields stored(String where, Map<?, ?> map) {
+    public static Fields stored(String where, Map<?, ?> map) {
         return new Fields(where, map, true);
     }
 
     /** The value as a JSON type; null if absent. */
-    Object get(String field) {
+    public Object get(String field) {
         return JsonValues.of(map.get(field));
     }
 
@@ -58,7 +60,7 @@ final class Fields {
     }
 
     /** A required name. */
-    String name(String field) {
+    public String name(String field) {
         Object value = get(field);
         if (value == null) {
             throw wrong(field, "a name");
@@ -67,7 +69,7 @@ final class Fields {
     }
 
     /** A name; the default if absent. */
-    String name(String field, String defaultValue) {
+    public String name(String field, String defaultValue) {
         Object value = get(field);
         return value == null ? defaultValue : names.check(field, value);
     }
@@ -80,7 +82,7 @@ final class Fields {
     }
 
     /** Free text, safe to print; null if absent. */
-    String text(String field) {
+    public String text(String field) {
         Object value = get(field);
         if (value == null) {
             return null;
@@ -92,7 +94,7 @@ final class Fields {
     }
 
     /** A required number. */
-    double number(String field, double min, double max) {
+    public double number(String field, double min, double max) {
         Double number = numberOrNull(field, min, max);
         if (number == null) {
             throw wrong(field, range(min, max));
@@ -125,7 +127,7 @@ final class Fields {
     }
 
     /** A whole number from 0 to {@code max}; null if absent. */
-    Long count(String field, long max) {
+    public Long count(String field, long max) {
         Object value = get(field);
         if (value == null) {
             return null;
@@ -147,7 +149,7 @@ final class Fields {
     }
 
     /** True or false; false if absent. */
-    boolean flag(String field) {
+    public boolean flag(String field) {
         return switch (String.valueOf(get(field))) {
             case "true" -> true;
             case "false", "null" -> false;
@@ -156,7 +158,7 @@ final class Fields {
     }
 
     /** A required value of a closed choice. */
-    <E extends Wire> E choice(String field, Choices<E> words) {
+    public <E extends Wire> E choice(String field, Choices<E> words) {
         E word = choice(field, words, null);
         if (word == null) {
             throw wrong(field, words.allowed());
@@ -165,7 +167,7 @@ final class Fields {
     }
 
     /** A value of a closed choice; the default if absent. */
-    <E extends Wire> E choice(String field, Choices<E> words, E defaultValue) {
+    public <E extends Wire> E choice(String field, Choices<E> words, E defaultValue) {
         Object value = get(field);
         if (value == null) {
             return defaultValue;
@@ -183,7 +185,7 @@ final class Fields {
     }
 
     /** An RFC 3339 time, not before 1970 if received; null if absent. */
-    Instant time(String field) {
+    public Instant time(String field) {
         Object value = get(field);
         if (value == null) {
             return null;
@@ -199,7 +201,7 @@ final class Fields {
     }
 
     /** A duration; above 0 and at most {@code max} if received; null if absent. */
-    Duration duration(String field, Duration max) {
+    public Duration duration(String field, Duration max) {
         Object value = get(field);
         if (value == null) {
             return null;
@@ -217,13 +219,13 @@ final class Fields {
     }
 
     /** A list of names; empty if absent. */
-    List<String> names(String field) {
+    public List<String> names(String field) {
         Object value = get(field);
         return value == null ? List.of() : names.list(field, value);
     }
 
     /** A map of names to texts; empty if absent. */
-    Map<String, String> labels(String field) {
+    public Map<String, String> labels(String field) {
         Object value = get(field);
         return value == null ? Map.of() : names.labels(field, value);
     }
@@ -243,7 +245,7 @@ final class Fields {
     }
 
     /** A required whole number of a stored object. */
-    Long required(String field) {
+    public Long required(String field) {
         Long number = count(field, Long.MAX_VALUE);
         if (number == null) {
             throw wrong(field, "a whole number");
@@ -252,7 +254,7 @@ final class Fields {
     }
 
     /** A required object of a stored object. */
-    Fields object(String field) {
+    public Fields object(String field) {
         if (get(field) instanceof Map<?, ?> inner) {
             return new Fields(where + "." + field, inner, stored);
         }
@@ -260,7 +262,7 @@ final class Fields {
     }
 
     /** A list of objects of a stored object; empty if absent. */
-    List<Fields> objects(String field) {
+    public List<Fields> objects(String field) {
         List<Fields> objects = new ArrayList<>();
         for (Map<?, ?> item : maps(field)) {
             objects.add(new Fields(where + "." + field, item, stored));
@@ -269,7 +271,7 @@ final class Fields {
     }
 
     /** A list of objects as maps; empty if absent. */
-    List<Map<?, ?>> maps(String field) {
+    public List<Map<?, ?>> maps(String field) {
         Object value = get(field);
         if (value == null) {
             return List.of();

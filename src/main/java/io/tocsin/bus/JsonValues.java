@@ -5,12 +5,16 @@ import io.tocsin.model.Wire;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Converts values to JSON types: a {@link JsonObject} that was never text can contain others. */
-final class JsonValues {
+/**
+ * Converts values to JSON types: a {@link JsonObject} that was never text can contain others. Internal: not for rules
+ * or other applications, as any version may change it.
+ */
+public final class JsonValues {
     private JsonValues() {}
 
     /** The value as a string, number, boolean, map, list or null if it has such a form, otherwise unchanged. */
@@ -41,7 +45,7 @@ final class JsonValues {
     }
 
     /** A short description of a value for an error, safe to print. */
-    static String found(Object value) {
+    public static String found(Object value) {
         if (value == null) {
             return "nothing";
         }
@@ -58,5 +62,12 @@ final class JsonValues {
         return value instanceof Number || value instanceof Boolean
                 ? Text.cut(value.toString(), 40)
                 : "a " + value.getClass().getSimpleName();
+    }
+
+    /** Stored labels, whose values are shared with equal ones. */
+    public static Map<String, String> labels(Map<?, ?> json) {
+        Map<String, String> labels = new HashMap<>();
+        json.forEach((name, value) -> labels.put(name.toString(), Text.shared(String.valueOf(value))));
+        return Map.copyOf(labels);
     }
 }

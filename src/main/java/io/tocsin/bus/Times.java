@@ -7,8 +7,11 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 
-/** Instants and durations as JSON text. Nearly every message has instants, hence a parser and a formatter of their own. */
-final class Times {
+/**
+ * Instants and durations as JSON text. Nearly every message has instants, hence a parser and a formatter of their own.
+ * Internal: not for rules or other applications, as any version may change it.
+ */
+public final class Times {
     private static final int NO_OFFSET = Integer.MAX_VALUE;
     private static final int SECONDS_PER_DAY = 86_400;
     private static final long YEAR_0 = Instant.parse("0000-01-01T00:00:00Z").getEpochSecond();
@@ -113,7 +116,7 @@ final class Times {
     }
 
     /** The instant in UTC as {@link Instant#toString} writes it; null for null. */
-    static String text(Instant instant) {
+    public static String text(Instant instant) {
         if (instant == null) {
             return null;
         }
@@ -151,7 +154,7 @@ final class Times {
     }
 
     /** The duration such that parsing it gives the same value; null for null. */
-    static String text(Duration duration) {
+    public static String text(Duration duration) {
         if (duration == null) {
             return null;
         }

@@ -1,9 +1,9 @@
 package io.tocsin.cli;
 
-import io.tocsin.bus.ProductVersion;
 import io.tocsin.cli.command.ApiOption;
 import io.tocsin.cli.command.Output;
 import io.tocsin.cli.output.Columns;
+import io.tocsin.platform.process.ProductVersion;
 import java.lang.reflect.Field;
 import java.util.Comparator;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.tocsin.collect;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.membership.WorkSharing;
-import io.tocsin.model.Budget;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.BodyLimit;
+import io.tocsin.sources.HeapBudget;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -32,7 +32,7 @@ public record CollectorContext(
         AtomicLong bodyBytes,
         OverloadAlert overload,
         WorkSharing sharing,
-        Budget budget) {
+        HeapBudget budget) {
 
     /** Without bodies yet, and without other members. */
     public CollectorContext(String cluster, String node, TimerClock clock, MeterRegistry registry) {
@@ -44,7 +44,7 @@ public record CollectorContext(
                 new AtomicLong(),
                 new OverloadAlert(),
                 WorkSharing.ALONE,
-                Budget.unlimited());
+                HeapBudget.unlimited());
     }
 
     /** Who observes nodes from here: this host, or all members as one. */

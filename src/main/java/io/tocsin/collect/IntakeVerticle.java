@@ -1,7 +1,7 @@
 package io.tocsin.collect;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;

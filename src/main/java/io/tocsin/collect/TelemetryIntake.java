@@ -5,11 +5,11 @@ import io.tocsin.bus.Address;
 import io.tocsin.bus.Decoded;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.InvalidMessage;
-import io.tocsin.bus.TelemetryBatch;
-import io.tocsin.model.Budget;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Telemetry;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.sources.HeapBudget;
+import io.tocsin.sources.TelemetryBatch;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -186,7 +186,7 @@ public final class TelemetryIntake {
 
     private void noteRefusal(String what, String sender) {
         String from = sender + " by " + source;
-        collector.budget().refused(what + from, () -> new Budget.Refusal(what, from, false));
+        collector.budget().refused(what + from, () -> new HeapBudget.Refusal(what, from, false));
     }
 
     /** Counts a body that was refused before it was decoded. */

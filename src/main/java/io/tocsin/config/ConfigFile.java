@@ -1,7 +1,7 @@
 package io.tocsin.config;
 
-import io.tocsin.model.FileText;
 import io.tocsin.model.Sha256;
+import io.tocsin.platform.files.FileText;
 import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.SettingPlace;
 import io.tocsin.platform.settings.YamlNode;

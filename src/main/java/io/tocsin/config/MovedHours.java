@@ -1,8 +1,8 @@
 package io.tocsin.config;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.oncall.TimeZones;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.KindKeys;
 import io.tocsin.platform.settings.YamlNode;

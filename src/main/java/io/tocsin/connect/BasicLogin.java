@@ -1,7 +1,7 @@
 package io.tocsin.connect;
 
-import io.tocsin.model.Secret;
-import io.tocsin.model.Tokens;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.platform.secret.Tokens;
 import java.net.URI;
 import java.util.regex.Pattern;
 

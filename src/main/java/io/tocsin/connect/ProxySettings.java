@@ -1,7 +1,7 @@
 package io.tocsin.connect;
 
 import io.tocsin.model.Loopback;
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

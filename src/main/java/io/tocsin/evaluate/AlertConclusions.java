@@ -11,10 +11,10 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.Consequence;
 import io.tocsin.model.Escalation;
 import io.tocsin.model.FlapDetection;
-import io.tocsin.model.NameSets;
 import io.tocsin.model.PageAlert;
 import io.tocsin.model.Recovery;
 import io.tocsin.model.Route;
+import io.tocsin.tracking.InternedNameSets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -366,7 +366,7 @@ public final class AlertConclusions {
     public Set<String> routes(String alertId) {
         Set<String> receivers = new HashSet<>(4);
         eachRoute(alertId, (route, rule) -> receivers.add(route.receiver()));
-        return NameSets.once(receivers);
+        return InternedNameSets.once(receivers);
     }
 
     /** The routes of an alert that group it with others. */

@@ -1,11 +1,11 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Because;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Trend;
+import io.tocsin.tracking.StoredFinding;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -40,7 +40,7 @@ public final class AwaitedEvidence {
     }
 
     /** Marks a key as soon as one of the series behind its lost reasons reports again. */
-    public void await(AlertKey key, List<Because> lost) {
+    public void await(AlertKey key, List<StoredFinding> lost) {
         Set<String> names = new HashSet<>();
         lost.forEach(because -> names.addAll(names(because)));
         if (names.equals(missing.get(key))) {
@@ -53,7 +53,7 @@ public final class AwaitedEvidence {
     }
 
     /** Series and trends; sources only if there are neither, and any reading if there is nothing at all. */
-    private static Set<String> names(Because because) {
+    private static Set<String> names(StoredFinding because) {
         List<Object> facts = because.facts();
         Set<String> names = new HashSet<>();
         if (because.counted() != null) {

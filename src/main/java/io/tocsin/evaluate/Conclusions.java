@@ -13,7 +13,7 @@ import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Head;
 import io.tocsin.model.Origin;
-import io.tocsin.model.Standing;
+import io.tocsin.tracking.ActiveFinding;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -229,12 +229,12 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
         return findings.size();
     }
 
-    List<Standing> findings(AlertKey key) {
+    List<ActiveFinding> findings(AlertKey key) {
         return findings.get(key);
     }
 
     /** The facts that were counted or otherwise accumulated for a finding, at present. */
-    List<AccumulatedFacts> accumulated(Standing standing) {
+    List<AccumulatedFacts> accumulated(ActiveFinding standing) {
         return findings.accumulated(standing);
     }
 
@@ -251,7 +251,7 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
     /** Marks the keys with findings that exceptions may change, among those about some nodes. The node of a finding may be null. */
     void markSelected(ExceptionTable exceptions, Predicate<String> nodes) {
         for (AlertKey key : exceptions.rows().isEmpty() ? Set.<AlertKey>of() : findings.keys()) {
-            for (Standing one : findings.get(key)) {
+            for (ActiveFinding one : findings.get(key)) {
                 if (nodes.test(one.finding().node())
                         && exceptions.selects(key.alertType(), one.finding().severity())) {
                     markedKeys.add(key);
@@ -377,7 +377,7 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
     }
 
     /** The conclusions of the rule set before. What is concluded again needs no evaluation: nearly everything after an edit. */
-    private record PreviousConclusions(Map<AlertKey, List<Standing>> findings, AlertConclusions alerts) {
+    private record PreviousConclusions(Map<AlertKey, List<ActiveFinding>> findings, AlertConclusions alerts) {
         /** The keys that have other findings now. */
         Set<AlertKey> changedKeys(StandingFindings now) {
             Set<AlertKey> keys = new LinkedHashSet<>();
@@ -395,11 +395,11 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
             return keys;
         }
 
-        private static boolean same(List<Standing> now, List<Standing> before) {
+        private static boolean same(List<ActiveFinding> now, List<ActiveFinding> before) {
             if (before.size() != now.size()) {
                 return false;
             }
-            for (Standing one : now) {
+            for (ActiveFinding one : now) {
                 if (!contains(before, one)) {
                     return false;
                 }
@@ -407,8 +407,8 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
             return true;
         }
 
-        private static boolean contains(List<Standing> all, Standing one) {
-            for (Standing other : all) {
+        private static boolean contains(List<ActiveFinding> all, ActiveFinding one) {
+            for (ActiveFinding other : all) {
                 if (one.rule().name().equals(other.rule().name())
                         && one.finding().equals(other.finding())) {
                     return true;

@@ -1,9 +1,9 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.why.WhyNot;
-import io.tocsin.model.CountedSeries;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Total;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.CountedSeries;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -65,7 +65,8 @@ public final class CountedEvidence {
      * @param again what the same rule finds at present
      * @param lostAt when the finding ended
      */
-    public CountedSeries awaited(CountedSeries all, String rule, List<Standing> again, Instant lostAt, Instant now) {
+    public CountedSeries awaited(
+            CountedSeries all, String rule, List<ActiveFinding> again, Instant lostAt, Instant now) {
         if (all.isEmpty()) {
             long end = lostAt.plus(all.ttl()).toEpochMilli();
             return now.toEpochMilli() < end || anyTrendWarmsUp(end, now) ? all : null;
@@ -81,14 +82,15 @@ public final class CountedEvidence {
                 .toList();
     }
 
-    private boolean isEvidence(CountedSeries counted, String rule, List<Standing> again, long lostAt, Instant now) {
+    private boolean isEvidence(
+            CountedSeries counted, String rule, List<ActiveFinding> again, long lostAt, Instant now) {
         List<String> named = keys(counted).filter(key -> !Total.isKey(key)).toList();
         if (named.isEmpty()) {
             // a total waits for its own series
             return keys(counted).anyMatch(total -> windows.hasReported(total, Instant.ofEpochMilli(lostAt)));
         }
         List<String> countedAgain = again.stream()
-                .map(Standing::counted)
+                .map(ActiveFinding::counted)
                 .filter(Objects::nonNull)
                 .flatMap(CountedEvidence::keys)
                 .toList();

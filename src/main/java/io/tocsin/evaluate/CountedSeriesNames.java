@@ -1,10 +1,10 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.AccumulatedFacts;
-import io.tocsin.model.Because;
-import io.tocsin.model.CountedSeries;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Trend;
+import io.tocsin.tracking.CountedSeries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,7 +45,7 @@ record CountedSeriesNames(Function<String, Reading> newest, Duration defaultTtl)
         }
         // An exists beside a reading is a guard, for which one series is enough. Alone, any series may be the reason.
         // An aggregate inside it may have gained series without the match being told.
-        boolean guarded = matched.stream().anyMatch(fact -> Because.series(fact) != null);
+        boolean guarded = matched.stream().anyMatch(fact -> FactScope.seriesOf(fact) != null);
         boolean complete = counted.stream().noneMatch(one -> one.anyMatch(names::lacksRoomFor))
                 && (counted.isEmpty() || matched.stream().noneMatch(names::lacksRoomFor))
                 && accumulated.stream()
@@ -77,8 +77,8 @@ record CountedSeriesNames(Function<String, Reading> newest, Duration defaultTtl)
         List<String> add(AccumulatedFacts facts, int share) {
             List<String> keys = new ArrayList<>();
             facts.anyMatch(fact -> {
-                if (Because.series(fact) != null) {
-                    keys.add(Because.series(fact));
+                if (FactScope.seriesOf(fact) != null) {
+                    keys.add(FactScope.seriesOf(fact));
                 }
                 return lacksRoomFor(fact) || keys.size() == share;
             });
@@ -87,7 +87,7 @@ record CountedSeriesNames(Function<String, Reading> newest, Duration defaultTtl)
 
         /** Names the series of a fact, if it has one; true if there are too many already. */
         boolean lacksRoomFor(Object fact) {
-            String series = Because.series(fact);
+            String series = FactScope.seriesOf(fact);
             Set<String> named = fact instanceof Trend ? trends : readings;
             if (series == null || named.contains(series)) {
                 return false;

@@ -1,7 +1,6 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.model.CheckResult;
-import io.tocsin.model.CounterRate;
 import io.tocsin.model.CounterStep;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
@@ -10,6 +9,7 @@ import io.tocsin.model.Statistics;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.platform.binary.BinaryReader;
 import io.tocsin.platform.binary.BinaryWriter;
+import io.tocsin.sources.CounterRate;
 import java.util.Map;
 
 /**

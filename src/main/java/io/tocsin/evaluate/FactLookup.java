@@ -1,14 +1,15 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.AccumulatedFacts;
-import io.tocsin.model.Because;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Recurrence;
 import io.tocsin.model.Source;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Total;
 import io.tocsin.model.Trend;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -102,12 +103,12 @@ public final class FactLookup {
 
     /** Whether the series of a fact has {@linkplain Reading#ended ended} by now, or all series of a total. */
     public boolean ended(Object fact) {
-        String key = Because.series(fact);
+        String key = FactScope.seriesOf(fact);
         return key != null && (facts.ended(key) || fact instanceof Reading last && last.ended() && !contains(key));
     }
 
     /** Whether a reason had series in sums or counts, and all of them have ended by now. */
-    public boolean allCountedEnded(Because because) {
+    public boolean allCountedEnded(StoredFinding because) {
         List<String> counted = because.counted() == null
                 ? List.of()
                 : because.counted().readings().stream()
@@ -135,7 +136,7 @@ public final class FactLookup {
      * The restored readings that the series of a fact continues under another key, if it began just now; their series were removed.
      */
     public List<Reading> continuedBy(Object fact) {
-        return facts.continuedBy(Because.series(fact));
+        return facts.continuedBy(FactScope.seriesOf(fact));
     }
 
     /** Whether a series is fresh, or any series of a total. */
@@ -149,7 +150,7 @@ public final class FactLookup {
     public Boolean fresh(List<Object> facts) {
         Boolean fresh = null;
         for (Object fact : facts) {
-            String key = Because.series(fact);
+            String key = FactScope.seriesOf(fact);
             if (key != null) {
                 if (fresh(key)) {
                     return true;
@@ -161,7 +162,7 @@ public final class FactLookup {
     }
 
     /** The same for the facts under a finding and those that it counts. */
-    public Boolean fresh(Standing standing) {
+    public Boolean fresh(ActiveFinding standing) {
         Boolean named = fresh(standing.facts());
         if (standing.counted() == null || standing.counted().isEmpty() || Boolean.TRUE.equals(named)) {
             return named;
@@ -176,7 +177,7 @@ public final class FactLookup {
     public boolean allFresh(List<Object> facts) {
         boolean any = false;
         for (Object fact : facts) {
-            String key = Because.series(fact);
+            String key = FactScope.seriesOf(fact);
             if (fact instanceof Statistics one ? !windows.isCurrent(one) : key != null && !fresh(key)) {
                 return false;
             }
@@ -196,7 +197,7 @@ public final class FactLookup {
             Tally group = facts.windows().tally(total);
             return group != null && group.freshMembers > 0 && group.lastReport >= since.toEpochMilli();
         }
-        String key = Because.series(fact);
+        String key = FactScope.seriesOf(fact);
         Series one = key == null ? null : series(key);
         return one != null
                 && one.fresh
@@ -209,13 +210,13 @@ public final class FactLookup {
      * Until when any of the readings under a finding is valid, also if that has passed; null if silence is under the finding, or no
      * reading.
      */
-    public Instant validUntil(Standing standing) {
+    public Instant validUntil(ActiveFinding standing) {
         long last = Long.MIN_VALUE;
         for (Object fact : allFacts(standing)) {
             if (fact instanceof Source source && source.silent()) {
                 return null;
             }
-            String key = Because.series(fact);
+            String key = FactScope.seriesOf(fact);
             Series one = key == null ? null : series(key);
             last = one == null ? last : Math.max(last, one.expiresAt);
             Tally tally = one == null && fact instanceof Statistics statistics
@@ -228,7 +229,7 @@ public final class FactLookup {
         return last == Long.MIN_VALUE ? null : Instant.ofEpochMilli(last);
     }
 
-    private List<Object> allFacts(Standing standing) {
+    private List<Object> allFacts(ActiveFinding standing) {
         List<Object> all = new ArrayList<>(standing.facts());
         if (!namesAllSeries(standing)) {
             conclusions.accumulated(standing).forEach(one -> all.addAll(one.facts()));
@@ -250,7 +251,7 @@ public final class FactLookup {
             Tally group = facts.windows().tally(total);
             return group != null && group.freshMembers > 0 && group.lastReport <= facts.begin();
         }
-        String key = Because.series(fact);
+        String key = FactScope.seriesOf(fact);
         Series one = key == null ? null : series(key);
         return one != null && one.hasReturned && !one.isHandedOver;
     }
@@ -265,7 +266,7 @@ public final class FactLookup {
      *
      * @param onAbsence whether its rule asks for readings that are not fresh
      */
-    public Instant inDoubtUntil(Standing standing, boolean onAbsence) {
+    public Instant inDoubtUntil(ActiveFinding standing, boolean onAbsence) {
         List<Object> all = allFacts(standing);
         List<Object> returned = all.stream().filter(this::hasOnlyReturned).toList();
         if (returned.isEmpty()) {
@@ -273,7 +274,7 @@ public final class FactLookup {
         }
         long until = Long.MIN_VALUE;
         for (Object fact : onAbsence ? returned : List.of()) {
-            Series one = series(Because.series(fact));
+            Series one = series(FactScope.seriesOf(fact));
             if (one != null && !one.fresh && !one.reading.ended()) {
                 until = Math.max(until, facts.begin() + one.ttlMillis());
             }
@@ -286,7 +287,7 @@ public final class FactLookup {
 
     /** Whether the series of a fact has reported or ended since the start. */
     private boolean isNews(Object fact) {
-        String key = Because.series(fact);
+        String key = FactScope.seriesOf(fact);
         return key != null && (ended(fact) || fresh(key) && !hasOnlyReturned(fact));
     }
 
@@ -299,8 +300,8 @@ public final class FactLookup {
     }
 
     /** Whether a finding names the series under it, so that its key is marked when one of them is fresh again. */
-    public static boolean namesAllSeries(Standing standing) {
-        return standing.omitted() == 0 && standing.facts().stream().anyMatch(fact -> Because.series(fact) != null);
+    public static boolean namesAllSeries(ActiveFinding standing) {
+        return standing.omitted() == 0 && standing.facts().stream().anyMatch(fact -> FactScope.seriesOf(fact) != null);
     }
 
     /** When any series or source that the facts are about last reported; null if they are about none. */
@@ -325,7 +326,7 @@ public final class FactLookup {
             return Instant.ofEpochMilli(tally.lastReport);
         }
         if (fact instanceof Trend || fact instanceof Statistics) {
-            Series one = series(Because.series(fact));
+            Series one = series(FactScope.seriesOf(fact));
             return one == null ? null : Instant.ofEpochMilli(one.lastReport);
         }
         if (fact instanceof Source source) {

@@ -3,14 +3,15 @@ package io.tocsin.evaluate;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
 import io.tocsin.model.ExternalAlert;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.JobOutput;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Source;
 import io.tocsin.model.Suppression;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -92,7 +93,7 @@ public final class KeptAlerts {
     }
 
     /** Notes the present state of an open alert. */
-    public void put(Life life) {
+    public void put(StoredAlert life) {
         Alert alert = life.alert();
         AlertKey key = alert.key();
         Kept kept = keptBy(life);
@@ -144,7 +145,7 @@ public final class KeptAlerts {
         return alert.severity() == Severity.CRITICAL && alert.state() != AlertState.PENDING;
     }
 
-    private static boolean isAboutSilence(Life life) {
+    private static boolean isAboutSilence(StoredAlert life) {
         return life.because().stream()
                 .flatMap(because -> because.facts().stream())
                 .anyMatch(fact -> fact instanceof Source source
@@ -154,12 +155,12 @@ public final class KeptAlerts {
     }
 
     /** Null for an alert that no silence would keep open. */
-    private Kept keptBy(Life life) {
+    private Kept keptBy(StoredAlert life) {
         Alert alert = life.alert();
         if (!isCritical(alert)) {
             return null;
         }
-        List<Because> own = life.because().stream()
+        List<StoredFinding> own = life.because().stream()
                 .filter(because -> because.facts().stream().noneMatch(ExternalAlert.class::isInstance))
                 .toList();
         if (!own.isEmpty()) {
@@ -169,11 +170,11 @@ public final class KeptAlerts {
         return sent.isEmpty() || isAboutTransientNode(alert) ? null : new Kept(null, sent);
     }
 
-    private static Set<String> seriesOf(List<Because> reasons, Predicate<Object> which) {
+    private static Set<String> seriesOf(List<StoredFinding> reasons, Predicate<Object> which) {
         return reasons.stream()
                 .flatMap(because -> because.facts().stream())
                 .filter(which)
-                .map(Because::series)
+                .map(FactScope::seriesOf)
                 .filter(Objects::nonNull)
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -199,7 +200,7 @@ public final class KeptAlerts {
      * had their time to report after a start. While a silent node keeps the alert open, the result is always later than now, and says when
      * to ask again.
      */
-    public Instant expiry(Life life, Instant lastNews) {
+    public Instant expiry(StoredAlert life, Instant lastNews) {
         long last = lastNews.toEpochMilli();
         long start = start(keptBy(life), last);
         if (start < listensSince) {
@@ -221,7 +222,7 @@ public final class KeptAlerts {
     }
 
     /** The longest time to live under an alert. A window or a source does not tell its own, so that of the node counts for it. */
-    private long ttlMillis(Life life) {
+    private long ttlMillis(StoredAlert life) {
         SourceState node =
                 life.alert().node() == null ? null : nodes.apply(life.alert().node());
         return life.because().stream()
@@ -232,7 +233,7 @@ public final class KeptAlerts {
                                 ? 0
                                 : reading.head().ttl().toMillis();
                     }
-                    return node != null && (fact instanceof Source || Because.series(fact) != null) ? node.ttl : 0;
+                    return node != null && (fact instanceof Source || FactScope.seriesOf(fact) != null) ? node.ttl : 0;
                 })
                 .max()
                 .orElse(0);

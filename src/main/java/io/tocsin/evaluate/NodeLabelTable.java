@@ -1,11 +1,11 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.routes.RouteTable;
+import io.tocsin.labels.LabelSets;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.JobOutput;
-import io.tocsin.model.LabelSets;
 import io.tocsin.model.Reading;
 import java.time.Duration;
 import java.util.HashMap;

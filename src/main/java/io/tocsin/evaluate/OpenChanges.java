@@ -1,12 +1,12 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Change;
 import io.tocsin.model.Consequence;
 import io.tocsin.model.FlapDetection;
 import io.tocsin.model.Route;
-import io.tocsin.model.RuleInfo;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;

@@ -2,7 +2,7 @@ package io.tocsin.evaluate;
 
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Reading;
-import io.tocsin.model.TargetLabels;
+import io.tocsin.sources.TargetLabels;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

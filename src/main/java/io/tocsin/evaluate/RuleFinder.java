@@ -1,7 +1,7 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.parse.RightSide;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Text;
 import java.util.Comparator;
 import java.util.List;

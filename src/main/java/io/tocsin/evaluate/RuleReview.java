@@ -1,12 +1,12 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.engine.ShippedRuleModule;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.tables.ExternalReference;
-import io.tocsin.model.RuleInfo;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

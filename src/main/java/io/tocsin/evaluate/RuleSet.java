@@ -1,5 +1,6 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.declared.ConcludedFact;
 import io.tocsin.evaluate.declared.ConcludedFacts;
 import io.tocsin.evaluate.earlier.OlderRules;
@@ -35,7 +36,6 @@ import io.tocsin.evaluate.tables.RowNames;
 import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.NamedMetrics;
 import io.tocsin.model.PageAlert;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.tocsin.evaluate;
 
-import io.tocsin.model.Budget;
+import io.tocsin.sources.HeapBudget;
 
 /** Bounds the number of series that all sessions of this process hold together, and has the budget for their bytes. Thread-safe. */
 public final class SeriesLimit {
@@ -9,21 +9,21 @@ public final class SeriesLimit {
 
     private final SeriesLimit parent;
     private final int max;
-    private final Budget budget;
+    private final HeapBudget budget;
     private int held;
     private boolean released;
 
     /** At most so many series, of any size. */
     public SeriesLimit(int max) {
-        this(max, Budget.unlimited());
+        this(max, HeapBudget.unlimited());
     }
 
     /** At most so many series, within a budget. */
-    public SeriesLimit(int max, Budget budget) {
+    public SeriesLimit(int max, HeapBudget budget) {
         this(null, max, budget);
     }
 
-    private SeriesLimit(SeriesLimit parent, int max, Budget budget) {
+    private SeriesLimit(SeriesLimit parent, int max, HeapBudget budget) {
         this.parent = parent;
         this.max = max;
         this.budget = budget;
@@ -41,7 +41,7 @@ public final class SeriesLimit {
         budget.releaseAll();
     }
 
-    Budget budget() {
+    HeapBudget budget() {
         return budget;
     }
 

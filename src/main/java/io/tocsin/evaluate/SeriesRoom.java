@@ -1,22 +1,22 @@
 package io.tocsin.evaluate;
 
-import io.tocsin.model.Budget;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.ExternalAlert;
-import io.tocsin.model.Footprint;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Shares;
+import io.tocsin.sources.HeapBudget;
+import io.tocsin.sources.HeapEstimate;
+import io.tocsin.sources.HeapShares;
 import java.util.Objects;
 
 /**
- * Decides whether a session has room for a series, and counts what its series hold. Readings that tell of a fault have {@link Shares}
+ * Decides whether a session has room for a series, and counts what its series hold. Readings that tell of a fault have {@link HeapShares}
  * of their own, with the reserve, so no flood of other readings keeps them out, not even one of the same name and sender.
  */
 final class SeriesRoom {
@@ -33,15 +33,15 @@ final class SeriesRoom {
     private static final double NEARLY_USED_UP = 85;
 
     private final SeriesLimit limit;
-    private final Budget budget;
-    private final Shares ordinary;
-    private final Shares urgent;
+    private final HeapBudget budget;
+    private final HeapShares ordinary;
+    private final HeapShares urgent;
 
     SeriesRoom(SeriesLimit limit) {
         this.limit = limit;
         this.budget = limit.budget().part();
-        this.ordinary = new Shares(budget, false);
-        this.urgent = new Shares(budget, true);
+        this.ordinary = new HeapShares(budget, false);
+        this.urgent = new HeapShares(budget, true);
     }
 
     /** Takes the place of a new series; false if there is no room for it. Its bytes count once it is {@linkplain #add added}. */
@@ -57,13 +57,13 @@ final class SeriesRoom {
     private boolean begin(Reading reading, boolean anySize) {
         boolean isUrgent = isUrgent(reading);
         long free = Math.max(SMALL_SHARE, limit.left(isUrgent) * PLACE_BYTES);
-        return (anySize || shares(reading).admit(reading.kind(), sender(reading), Footprint.of(reading), free))
+        return (anySize || shares(reading).admit(reading.kind(), sender(reading), HeapEstimate.of(reading), free))
                 && limit.acquire(isUrgent);
     }
 
     /** Whether a series may go on with its next reading; not if that is much larger, and there is no room for it. */
     boolean admits(Reading last, Reading next) {
-        long growth = isFigureWithSameLabels(last, next) ? 0 : Footprint.of(next) - Footprint.of(last);
+        long growth = isFigureWithSameLabels(last, next) ? 0 : HeapEstimate.of(next) - HeapEstimate.of(last);
         return growth <= SMALL_GROWTH
                 || shares(next).admit(next.kind(), sender(next), growth, Long.MAX_VALUE)
                 || refuse(next);
@@ -71,7 +71,7 @@ final class SeriesRoom {
 
     /** Labels that distinguish series are part of the key, which differs only if a target was relabelled. */
     private static boolean isFigureWithSameLabels(Reading last, Reading next) {
-        return Footprint.isFigure(next)
+        return HeapEstimate.isFigure(next)
                 && last.key().length() == next.key().length()
                 && last.labels().size() == next.labels().size()
                 && (last.labels() == next.labels()
@@ -81,14 +81,15 @@ final class SeriesRoom {
 
     /** Counts the bytes of a series. */
     void add(Reading first) {
-        shares(first).add(first.kind(), sender(first), Footprint.of(first));
+        shares(first).add(first.kind(), sender(first), HeapEstimate.of(first));
     }
 
     /** Counts the next reading of a series in place of its last one. */
     void renew(Reading last, Reading next) {
         boolean same = isUrgent(last) == isUrgent(next)
                 && (isFigureWithSameLabels(last, next)
-                        || Footprint.of(last) == Footprint.of(next) && Objects.equals(sender(last), sender(next)));
+                        || HeapEstimate.of(last) == HeapEstimate.of(next)
+                                && Objects.equals(sender(last), sender(next)));
         if (!same) {
             remove(last);
             add(next);
@@ -97,7 +98,7 @@ final class SeriesRoom {
 
     /** Gives the bytes of a series back. */
     void remove(Reading last) {
-        shares(last).add(last.kind(), sender(last), -Footprint.of(last));
+        shares(last).add(last.kind(), sender(last), -HeapEstimate.of(last));
     }
 
     /** Gives the bytes of all series back. */
@@ -105,7 +106,7 @@ final class SeriesRoom {
         budget.releaseAll();
     }
 
-    private Shares shares(Reading reading) {
+    private HeapShares shares(Reading reading) {
         return isUrgent(reading) ? urgent : ordinary;
     }
 
@@ -133,7 +134,7 @@ final class SeriesRoom {
             String what = reading instanceof ExternalAlert alert
                     ? (critical ? "new critical alerts " : "new alerts ") + alert.alertType()
                     : "new series of " + reading.kind().strip();
-            return new Budget.Refusal(
+            return new HeapBudget.Refusal(
                     what + (sender == null || sender.isEmpty() ? "" : " from " + sender), null, critical);
         });
         return false;

@@ -6,15 +6,16 @@ import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.exceptions.MarkedLimits;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Because;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.Finding;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Reading;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Trend;
 import io.tocsin.model.Window;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.StoredFinding;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -85,7 +86,7 @@ public final class SessionExceptions implements MarkedLimits.Lookup {
 
     private Series seriesOf(Object fact) {
         boolean ofOneSeries = fact instanceof Reading || fact instanceof Window || fact instanceof Trend;
-        String key = ofOneSeries ? Because.series(fact) : null;
+        String key = ofOneSeries ? FactScope.seriesOf(fact) : null;
         return key == null ? null : series.get(key);
     }
 
@@ -113,25 +114,25 @@ public final class SessionExceptions implements MarkedLimits.Lookup {
      * @param builtIn whether Tocsin has drawn them without a rule
      * @param reached the severity with which the alert has fired; null if it has not
      */
-    public List<Standing> apply(List<Standing> findings, boolean builtIn, Severity reached) {
+    public List<ActiveFinding> apply(List<ActiveFinding> findings, boolean builtIn, Severity reached) {
         if (findings.isEmpty() || table().rows().isEmpty()) {
             return findings;
         }
-        List<Standing> changed = new ArrayList<>(findings.size());
-        for (Standing one : findings) {
+        List<ActiveFinding> changed = new ArrayList<>(findings.size());
+        for (ActiveFinding one : findings) {
             AppliedExceptions rows = rowsOf(one, builtIn);
             if (rows.equals(AppliedExceptions.NONE)) {
                 changed.add(one);
             } else if (!rows.off()) {
                 Finding finding = rows.change(
                         one.finding(), table().writtenLimit(one.rule().name()), reached);
-                changed.add(new Standing(finding, one.rule(), one.facts(), one.omitted(), one.counted()));
+                changed.add(new ActiveFinding(finding, one.rule(), one.facts(), one.omitted(), one.counted()));
             }
         }
         return changed;
     }
 
-    private AppliedExceptions rowsOf(Standing one, boolean builtIn) {
+    private AppliedExceptions rowsOf(ActiveFinding one, boolean builtIn) {
         Finding finding = one.finding();
         // the usual finding is just about its reading, whose series knows the rows
         return one.facts().size() == 1
@@ -150,7 +151,7 @@ public final class SessionExceptions implements MarkedLimits.Lookup {
      * @param one as {@link #apply} has returned it after a change of the rules
      * @param stored the reasons of its alert, which are all that is known of the former limit after a restart
      */
-    public boolean isWithinLoosenedLimit(Standing one, List<Because> stored) {
+    public boolean isWithinLoosenedLimit(ActiveFinding one, List<StoredFinding> stored) {
         Finding found = one.finding();
         ExceptionTable.Raised rule = limited(one.rule());
         if (rule == null || !rule.keepsOpen() || found.value() == null || found.limit() == null) {
@@ -182,7 +183,7 @@ public final class SessionExceptions implements MarkedLimits.Lookup {
     }
 
     /** Whether a row switches off a stored reason of an alert, whose rule may find nothing at present for lack of readings. */
-    public boolean isOff(Alert alert, Because reason, boolean builtIn) {
+    public boolean isOff(Alert alert, StoredFinding reason, boolean builtIn) {
         Severity own =
                 reason.severity() == alert.severity() ? AppliedExceptions.ruleSeverity(alert) : reason.severity();
         if (!table().selects(alert.alertType(), own)) {

@@ -1,7 +1,7 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.model.Reading;
-import io.tocsin.model.Standing;
+import io.tocsin.tracking.ActiveFinding;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -87,7 +87,7 @@ public final class SessionRemoval {
     }
 
     /** Removes the stale readings and silent sources under a finding, so that it does not hold any more. */
-    public void removeStaleFacts(Standing standing) {
+    public void removeStaleFacts(ActiveFinding standing) {
         facts.removeStale(standing.facts());
     }
 

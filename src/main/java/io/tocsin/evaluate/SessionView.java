@@ -7,10 +7,10 @@ import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Rules;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Topology;
+import io.tocsin.sources.SeenSource;
+import io.tocsin.tracking.ActiveFinding;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -132,12 +132,12 @@ public final class SessionView {
     }
 
     /** The findings for a key, as exceptions change them. */
-    public List<Standing> findings(AlertKey key) {
+    public List<ActiveFinding> findings(AlertKey key) {
         return findings(key, null);
     }
 
     /** The same for an alert that has fired with a severity, up to which no exception makes a hold longer; null if it has not. */
-    public List<Standing> findings(AlertKey key, Severity reached) {
+    public List<ActiveFinding> findings(AlertKey key, Severity reached) {
         return exceptions().apply(conclusions.findings(key), false, reached);
     }
 

@@ -1,14 +1,14 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.Series.Evidence;
+import io.tocsin.labels.LabelSets;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.HealthCheck;
-import io.tocsin.model.LabelSets;
 import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceUsage;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Source;
 import io.tocsin.model.UnknownImpact;
+import io.tocsin.sources.SeenSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

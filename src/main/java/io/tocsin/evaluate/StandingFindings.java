@@ -6,19 +6,19 @@ import io.tocsin.evaluate.engine.MatchedFacts;
 import io.tocsin.evaluate.parse.KeepingText;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Because;
-import io.tocsin.model.CountedSeries;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Recurrence;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Source;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.TimeOfDay;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Trend;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.CountedSeries;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -90,7 +90,7 @@ final class StandingFindings {
             RuleRef ruleBefore = rule;
             List<Object> factsBefore = facts;
             boolean incomplete = omitted > 0;
-            Standing now = onAllFacts(present, List.of(this));
+            ActiveFinding now = onAllFacts(present, List.of(this));
             boolean onlyStale = now.counted() != null
                     && MatchedFacts.of(match).accumulated().stream().anyMatch(AccumulatedFacts::isStale);
             boolean sameCounted = CountedSeries.alike(counted, now.counted()) && onlyStale == countsOnlyStale;
@@ -111,8 +111,8 @@ final class StandingFindings {
             }
         }
 
-        Standing standing() {
-            return new Standing(finding, rule, facts, omitted, counted);
+        ActiveFinding standing() {
+            return new ActiveFinding(finding, rule, facts, omitted, counted);
         }
 
         boolean isOn(String series) {
@@ -150,13 +150,13 @@ final class StandingFindings {
     }
 
     /** A copy by key, which keeps no match in memory. */
-    Map<AlertKey, List<Standing>> copy() {
-        Map<AlertKey, List<Standing>> copy = new HashMap<>();
+    Map<AlertKey, List<ActiveFinding>> copy() {
+        Map<AlertKey, List<ActiveFinding>> copy = new HashMap<>();
         findings.keySet().forEach(key -> copy.put(key, get(key)));
         return copy;
     }
 
-    List<Standing> get(AlertKey key) {
+    List<ActiveFinding> get(AlertKey key) {
         List<MatchFinding> all = findings.get(key);
         if (all == null) {
             return List.of();
@@ -175,7 +175,7 @@ final class StandingFindings {
     }
 
     /** The facts that were counted or otherwise accumulated for a finding, at present. */
-    List<AccumulatedFacts> accumulated(Standing standing) {
+    List<AccumulatedFacts> accumulated(ActiveFinding standing) {
         Finding finding = standing.finding();
         // an exception changes a finding, but neither its rule nor its message
         return findings.getOrDefault(new AlertKey(cluster, finding.alertType(), finding.subject()), List.of()).stream()
@@ -244,7 +244,7 @@ final class StandingFindings {
     /** Whether all series of some facts are among those of others. */
     private static boolean areOn(List<Object> some, List<Object> others) {
         for (Object fact : some) {
-            String series = Because.series(fact);
+            String series = FactScope.seriesOf(fact);
             if (series != null && !isOn(others, series)) {
                 return false;
             }
@@ -254,7 +254,7 @@ final class StandingFindings {
 
     private static boolean isOn(List<Object> facts, String series) {
         for (Object fact : facts) {
-            if (series.equals(Because.series(fact))) {
+            if (series.equals(FactScope.seriesOf(fact))) {
                 return true;
             }
         }
@@ -272,13 +272,13 @@ final class StandingFindings {
                 .toList();
         return !equal.isEmpty()
                 && one.facts.stream()
-                        .map(Because::series)
+                        .map(FactScope::seriesOf)
                         .allMatch(series -> series == null || equal.stream().anyMatch(other -> other.isOn(series)));
     }
 
     private void link(MatchFinding added) {
         for (Object fact : added.facts) {
-            String series = Because.series(fact);
+            String series = FactScope.seriesOf(fact);
             if (series != null) {
                 keysBySeries.add(series, added.key);
             }
@@ -289,14 +289,14 @@ final class StandingFindings {
     private void unlink(AlertKey key, List<Object> facts) {
         List<MatchFinding> left = findings.getOrDefault(key, List.of());
         for (Object fact : facts) {
-            String series = Because.series(fact);
+            String series = FactScope.seriesOf(fact);
             if (series != null && left.stream().noneMatch(one -> one.isOn(series))) {
                 keysBySeries.remove(series, key);
             }
         }
     }
 
-    private Standing onAllFacts(Finding finding, List<MatchFinding> matches) {
+    private ActiveFinding onAllFacts(Finding finding, List<MatchFinding> matches) {
         Match first = matches.get(0).match;
         MatchedFacts matched = MatchedFacts.of(first);
         if (matches.size() == 1
@@ -304,7 +304,7 @@ final class StandingFindings {
                 && explains(matched.facts().get(0))
                 && matched.accumulated().isEmpty()
                 && matched.omitted() == 0) {
-            return new Standing(
+            return new ActiveFinding(
                     finding, rules.ref(first), List.of(matched.facts().get(0)), 0);
         }
         Set<Object> seen = new LinkedHashSet<>();
@@ -329,14 +329,14 @@ final class StandingFindings {
         if (seen.size() > MAX_FACTS && matched.hasDeclared()) {
             // the rules behind a fact may match much else, and a restart needs the readings, above all those of the
             // alert's node. A hold needs a fresh one
-            kept = kept.sorted(Comparator.comparing(
-                            fact -> Because.series(fact) == null && !(fact instanceof Source source && source.silent()))
+            kept = kept.sorted(Comparator.comparing(fact ->
+                            FactScope.seriesOf(fact) == null && !(fact instanceof Source source && source.silent()))
                     .thenComparing(fact ->
                             !(fact instanceof Reading reading && Objects.equals(reading.node(), finding.node())))
                     .thenComparing(fact -> !MatchedFacts.isFresh(fact)));
         }
         List<Object> facts = kept.limit(MAX_FACTS).toList();
-        return new Standing(
+        return new ActiveFinding(
                 finding,
                 rules.ref(first),
                 facts,

@@ -2,8 +2,8 @@ package io.tocsin.evaluate;
 
 import io.tocsin.model.CounterStep;
 import io.tocsin.model.Head;
-import io.tocsin.model.KeyParts;
 import io.tocsin.model.Metric;
+import io.tocsin.sources.SeriesKeyParts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -73,7 +73,7 @@ final class UnreadPage implements ExpiryWheel.Target {
     private Labels lastFreed;
 
     /** What the rows with the same labels have in common. */
-    private record Labels(String cluster, String node, Map<String, String> all, Set<String> info, KeyParts key) {
+    private record Labels(String cluster, String node, Map<String, String> all, Set<String> info, SeriesKeyParts key) {
         boolean areOf(Head head) {
             return all.equals(head.labels())
                     && node.equals(head.node())
@@ -176,7 +176,8 @@ final class UnreadPage implements ExpiryWheel.Target {
                 return other;
             }
         }
-        return new Labels(head.cluster(), head.node(), head.labels(), head.infoLabels(), KeyParts.of(metric, shared));
+        return new Labels(
+                head.cluster(), head.node(), head.labels(), head.infoLabels(), SeriesKeyParts.of(metric, shared));
     }
 
     private int freeRow() {

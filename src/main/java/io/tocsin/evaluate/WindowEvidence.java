@@ -2,10 +2,10 @@ package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.parse.WindowSpec;
-import io.tocsin.model.Because;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Total;
 import io.tocsin.model.Window;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -60,7 +60,7 @@ public final class WindowEvidence {
     }
 
     /** Whether no reading is missing of a fact under a reason, or of a total that vouches for it. */
-    public boolean isCurrent(Statistics fact, Because because) {
+    public boolean isCurrent(Statistics fact, StoredFinding because) {
         return holdsForAny(fact, because, this::isCurrent);
     }
 
@@ -68,7 +68,7 @@ public final class WindowEvidence {
      * Whether a fact under a lost reason, or a total that vouches for it, has reported since. After a silence of a whole total, all
      * its series must be back, or have had one time to live for that.
      */
-    public boolean hasReported(Statistics fact, Because because) {
+    public boolean hasReported(Statistics fact, StoredFinding because) {
         return holdsForAny(fact, because, one -> {
             Tally tally = windows.tally(one);
             if (tally == null) {
@@ -93,7 +93,7 @@ public final class WindowEvidence {
                 && (allBack || tally.lastReport - tally.freshSince >= tally.freshUntil - tally.lastReport);
     }
 
-    private boolean holdsForAny(Statistics fact, Because because, Predicate<Statistics> test) {
+    private boolean holdsForAny(Statistics fact, StoredFinding because, Predicate<Statistics> test) {
         if (test.test(fact)) {
             return true;
         }
@@ -107,13 +107,13 @@ public final class WindowEvidence {
                                 && test.test(other));
     }
 
-    private boolean usesIncrease(Total total, Because because) {
+    private boolean usesIncrease(Total total, StoredFinding because) {
         return rules.get().windowNeeds(because.rule().name()).stream()
                 .anyMatch(needs -> needs.spec().equals(WindowSpec.of(total)) && needs.usesIncrease());
     }
 
     /** Whether a reading of another series has just made old readings leave a total under a reason, whose new ones are missing. */
-    public boolean hasDrained(Because because) {
+    public boolean hasDrained(StoredFinding because) {
         return windows.totalsHaveJustMoved()
                 && because.facts().stream()
                         .anyMatch(fact -> isTotalOverPeriod(fact) && !isCurrent((Total) fact, because));
@@ -127,7 +127,7 @@ public final class WindowEvidence {
      * Whether an event has left its period just now, where the rule of a reason asks for many and still has its coverage. That is no
      * evidence if another of its facts fell silent amid events, as their leaving may be what has ended the finding.
      */
-    public boolean eventHasLeft(Because because) {
+    public boolean eventHasLeft(StoredFinding because) {
         return anyPattern(because, this::eventHasLeft)
                 && because.facts().stream().noneMatch(fact -> fellSilentAmidEvents(fact, because));
     }
@@ -140,7 +140,7 @@ public final class WindowEvidence {
                 && period.eventHasLeft(windows.now());
     }
 
-    private boolean fellSilentAmidEvents(Object fact, Because because) {
+    private boolean fellSilentAmidEvents(Object fact, StoredFinding because) {
         return fact instanceof Statistics one
                 && windows.tally(one) instanceof PeriodTally period
                 && period.eventsWereGoingOn()
@@ -148,7 +148,7 @@ public final class WindowEvidence {
     }
 
     /** Whether the rule of a reason cannot judge, as a gap has left less coverage than it asks for or needs. */
-    public boolean lacksCoverage(Because because) {
+    public boolean lacksCoverage(StoredFinding because) {
         return anyPattern(
                 because,
                 (needs, tally) -> tally.fact != null
@@ -161,7 +161,7 @@ public final class WindowEvidence {
      * Until when the windows and totals of a reason are all fresh, if its rule only waits for the coverage that it asks for; otherwise
      * null. Coverage rises with each reading and falls with each step of the period, so it can cross a limit many times after one gap.
      */
-    public Instant freshWithoutCoverageUntil(Because because) {
+    public Instant freshWithoutCoverageUntil(StoredFinding because) {
         if (!anyPattern(because, (needs, tally) -> tally.fact != null && tally.fact.coverage() < needs.coverage())) {
             return null;
         }
@@ -192,7 +192,7 @@ public final class WindowEvidence {
         return tally.fact.coverage() == 0 && readings <= tally.members && !tally.owner.countsFailures;
     }
 
-    private boolean anyPattern(Because because, BiPredicate<WindowNeeds, Tally> test) {
+    private boolean anyPattern(StoredFinding because, BiPredicate<WindowNeeds, Tally> test) {
         List<WindowNeeds> patterns = rules.get().windowNeeds(because.rule().name());
         for (WindowNeeds needs : patterns) {
             for (Object fact : because.facts()) {

@@ -1,7 +1,7 @@
 package io.tocsin.evaluate;
 
-import io.tocsin.model.Footprint;
 import io.tocsin.model.Limit;
+import io.tocsin.sources.HeapEstimate;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -40,12 +40,12 @@ public final class WindowLimits {
         } else if (held >= MAX_WINDOWS) {
             reason = "the cluster has " + MAX_WINDOWS
                     + " windows and groups already; narrow the rule with where, or use a total";
-        } else if (places.budget().free(false) < Footprint.FACT || !places.acquire()) {
+        } else if (places.budget().free(false) < HeapEstimate.FACT || !places.acquire()) {
             reason =
                     "each window or group counts as a series, and telemetry.max_series is reached or the heap is nearly full";
         } else {
             held++;
-            places.budget().add(Footprint.FACT);
+            places.budget().add(HeapEstimate.FACT);
             return true;
         }
         report(of.spec.toString(), "the " + of.spec + " leaves series out: " + reason, until);
@@ -55,12 +55,12 @@ public final class WindowLimits {
     void release() {
         held--;
         places.release(1);
-        places.budget().add(-Footprint.FACT);
+        places.budget().add(-HeapEstimate.FACT);
     }
 
     void releaseAll() {
         places.release(held);
-        places.budget().add((long) -held * Footprint.FACT);
+        places.budget().add((long) -held * HeapEstimate.FACT);
         held = 0;
     }
 

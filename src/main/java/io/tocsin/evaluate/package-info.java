@@ -1,7 +1,8 @@
 /**
  * Runs rules over facts. {@link RuleSet} loads and compiles the rules, and {@link RuleSession} evaluates the readings
  * of one cluster. Only this package and those inside it use Drools. Rules decide by facts alone, so it has no bus,
- * store or clock, and beside the packages inside it may import only {@code model}.
+ * store or clock, and beside the packages inside it may import only {@code model}, {@code tracking}, {@code sources},
+ * {@code display} and {@code labels}.
  *
  * <h2>Where things are</h2>
  *

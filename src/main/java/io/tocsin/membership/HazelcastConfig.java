@@ -3,8 +3,8 @@ package io.tocsin.membership;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.spi.properties.ClusterProperty;
-import io.tocsin.bus.ProductVersion;
 import io.tocsin.client.CommonHazelcastConfig;
+import io.tocsin.platform.process.ProductVersion;
 import java.util.List;
 import java.util.UUID;
 

@@ -1,6 +1,6 @@
 package io.tocsin.membership;
 
-import io.tocsin.bus.ProductVersion;
+import io.tocsin.platform.process.ProductVersion;
 import java.time.Instant;
 import java.util.Set;
 import java.util.function.LongSupplier;

@@ -1,7 +1,7 @@
 package io.tocsin.membership;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Completable;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;

@@ -1,6 +1,6 @@
 package io.tocsin.membership;
 
-import io.tocsin.bus.LogFamily;
+import io.tocsin.platform.log.LogFamily;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

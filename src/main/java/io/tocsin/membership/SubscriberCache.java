@@ -1,6 +1,6 @@
 package io.tocsin.membership;
 
-import io.tocsin.bus.LogFamily;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Vertx;
 import java.util.Map;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.tocsin.membership;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Head;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;

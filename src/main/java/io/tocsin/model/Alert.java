@@ -33,7 +33,7 @@ import java.util.Map;
  * @param firedValue the value that was wrong when it fired; null if there was none or it is unknown
  * @param suppression why receivers are not notified of it; null if they are, and while it is pending
  * @param incident how it belongs to other alerts; null if it does not
- * @param nodeLabels the labels that it has from its nodes, as {@link LabelSets}. If their sources disagree, {@code labels} has one
+ * @param nodeLabels the labels that it has from its nodes, as {@code LabelSets}. If their sources disagree, {@code labels} has one
  *     value at most, and routes and silences are compared with {@linkplain #perLabelSet each set}
  */
 public record Alert(
@@ -230,12 +230,12 @@ public record Alert(
                         nodeLabels);
     }
 
-    /** The same as rules see it that decide on the escalation of its team; see {@link AffectedTeam}. */
+    /** The same as rules see it that decide on the escalation of its team; see {@code AffectedTeam}. */
     public Alert atLevel(int other) {
         return with(state, other, ack);
     }
 
-    /** The same as a team sees it that has acknowledged it for itself; see {@link AffectedTeam}. */
+    /** The same as a team sees it that has acknowledged it for itself; see {@code AffectedTeam}. */
     public Alert acknowledged(Ack given) {
         return with(AlertState.ACKNOWLEDGED, level, given);
     }

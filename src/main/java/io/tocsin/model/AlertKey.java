@@ -75,7 +75,7 @@ public record AlertKey(String cluster, String alertType, String subject) {
     }
 
     /** The number at the end of an id; 0 for a text that is no id. */
-    static long number(String alertId) {
+    public static long number(String alertId) {
         try {
             return Long.parseLong(alertId.substring(alertId.lastIndexOf('-') + 1));
         } catch (NumberFormatException noId) {

@@ -17,6 +17,9 @@ import java.util.Set;
  * @param message what happened, in a few words: {@code new kernel 6.12.9}
  */
 public record Change(String alertId, String alertType, String node, Instant at, String message) {
+    /** The name in the context for the list of {@linkplain Change#encode encoded} changes, the oldest first. */
+    public static final String BEFORE_CONTEXT = "changes_before";
+
     /** The name in the context of an alert which says that it is a change. */
     public static final String MARK = "is_change";
 

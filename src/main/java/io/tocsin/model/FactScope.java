@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Compares what a fact is about with what an alert is about, for a {@code staysWhile} on another metric. They agree if they have the
- * same subject, or else the same node where both have one, and the same value in each label that both have.
+ * Says what a fact is about, and compares that with what an alert is about, for a {@code staysWhile} on another metric.
+ * They agree if they have the same subject, or else the same node where both have one, and the same value in each label
+ * that both have.
  */
 public final class FactScope {
     /** Two exporters on one machine differ in these labels, so they count only within one job. */
@@ -45,7 +46,7 @@ public final class FactScope {
 
     /** The names of the labels that tell a fact from its siblings, and that an alert lacks; sorted, without those of the target. */
     public static List<String> labelsBeyond(Alert alert, Object fact) {
-        String series = Because.series(fact);
+        String series = seriesOf(fact);
         Map<String, String> labels =
                 series == null || fact instanceof Total ? labelsOf(fact) : SeriesNames.labelsIn(series);
         Map<String, String> compared = labelsOf(alert);
@@ -104,5 +105,21 @@ public final class FactScope {
             return source.labels();
         }
         return fact instanceof DeclaredFact declared ? DeclaredFact.textsOf(declared) : Map.of();
+    }
+
+    /** The key of the series of a fact, or of the group of a total; null if it has none. */
+    public static String seriesOf(Object fact) {
+        if (fact instanceof Reading reading) {
+            return isDerived(reading) ? null : reading.key();
+        }
+        if (fact instanceof Statistics statistics) {
+            return statistics.key();
+        }
+        return fact instanceof Trend trend ? trend.key() : null;
+    }
+
+    /** Whether a fact is a {@link ClusterHealth} that rules have concluded. */
+    public static boolean isDerived(Object fact) {
+        return fact instanceof ClusterHealth health && health.origin() == Origin.DERIVED;
     }
 }

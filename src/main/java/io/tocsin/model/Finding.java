@@ -189,7 +189,7 @@ public record Finding(
         // no rule has written these entries, and they are added again while they apply
         Map<String, Object> details = new LinkedHashMap<>(said.context());
         details.keySet().removeAll(ExceptionMarks.ALL);
-        details.remove(ChangesBefore.CONTEXT);
+        details.remove(Change.BEFORE_CONTEXT);
         details.remove(DRAINING);
         details.putAll(context);
         return new Finding(

@@ -2,7 +2,7 @@ package io.tocsin.model;
 
 /**
  * A conclusion of a rule: an alert flaps if its state changes too often. It then stays open, and receivers are not notified
- * of each change. See {@link StateHistory} for how the percentage is worked out.
+ * of each change. See {@code StateHistory} for how the percentage is worked out.
  *
  * @param alertId the alert
  * @param enter it begins to flap when more than this many percent of its latest states are changes

@@ -228,7 +228,8 @@ public final class Headline {
         return cluster.isEmpty() ? alert.node() : cluster + "/" + alert.node();
     }
 
-    static boolean mentions(String text, String name) {
+    /** Whether a text already has a name, so that it need not be added. */
+    public static boolean mentions(String text, String name) {
         return Pattern.compile("(?<![\\w.-])" + Pattern.quote(name) + "(?![\\w-])")
                 .matcher(text)
                 .find();
@@ -239,5 +240,10 @@ public final class Headline {
         Duration open = Duration.between(alert.since(), alert.resolution().at());
         Duration quiet = Rules.given(alert.symptom().quietFor(), Duration.ZERO);
         return Text.roughly(alert.hasEndedUnconfirmed() || quiet.compareTo(open) >= 0 ? open : open.minus(quiet));
+    }
+
+    /** A message without what a rule cannot foresee between its fixed words, such as {@code 1 minutes}. */
+    public static String tidied(String message) {
+        return Quantities.tidied(message);
     }
 }

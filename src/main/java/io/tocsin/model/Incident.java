@@ -26,13 +26,13 @@ public record Incident(
         TeamAcks teamAcks,
         List<String> effects,
         GroupLink link) {
-    /** The beginning of {@link Transition#detail} for {@link Reason#CONSEQUENCES}, which programs should ask for instead. */
+    /** The beginning of {@code Transition.detail} for {@code ChangeReason.CONSEQUENCES}, which programs should ask for instead. */
     public static final String GREW = "now the cause of ";
 
-    /** Part of {@link Notification#detail} of an alert that joins the incident of others; see {@link Notification#spared}. */
+    /** Part of {@code Notification.detail} of an alert that joins the incident of others; see {@code Notification.spared}. */
     public static final String SHARED = " alerts in this incident, also ";
 
-    /** The end of {@link Notification#detail} for a team that a cause affects only after it was acknowledged. */
+    /** The end of {@code Notification.detail} for a team that a cause affects only after it was acknowledged. */
     public static final String TAKEN = " is working on the cause of your alerts";
 
     /** Alerts that begin within this time of one another can be about one outage. */
@@ -42,11 +42,6 @@ public record Incident(
         consequences = List.copyOf(consequences);
         continues = List.copyOf(continues);
         effects = List.copyOf(effects);
-    }
-
-    /** Whether a notification is the first that a team hears of a cause, which somebody is working on already. */
-    public static boolean isTaken(Notification one) {
-        return one.has(Circumstance.Kind.TAKEN);
     }
 
     /** Of an alert that continues no message of another one. */

@@ -97,16 +97,4 @@ public final class SentLabels {
         }
         return sent;
     }
-
-    /** A stored alert with its {@link Symptom#sent}, which earlier versions did not store; the same object if nothing is missing. */
-    public static Life restored(Life life) {
-        Alert alert = life.alert();
-        for (Because because : alert.symptom().sent() == null ? life.because() : List.<Because>of()) {
-            Map<String, String> sent = of(alert.alertType(), because.facts());
-            if (sent != null) {
-                return life.with(alert.saying(alert.symptom().withSent(sent)));
-            }
-        }
-        return life;
-    }
 }

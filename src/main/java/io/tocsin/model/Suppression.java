@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Why receivers are not notified of an alert. {@link AlertPhase} says what it may still do meanwhile.
+ * Why receivers are not notified of an alert. {@code AlertPhase} says what it may still do meanwhile.
  *
  * @param kind what suppresses it
  * @param id identifies the cause: the id of a silence, the name of a maintenance window
@@ -37,7 +37,7 @@ public record Suppression(
     /** The beginning of {@link #ended()} after a maintenance. */
     public static final String MAINTENANCE = "maintenance ";
 
-    /** The beginning of {@link Notification#detail} for {@link Reason#DURING_MAINTENANCE}. */
+    /** The beginning of {@code Notification.detail} for {@code ChangeReason.DURING_MAINTENANCE}. */
     public static final String DURING = "during maintenance ";
 
     /** Why an alert is no longer suppressed if it has waited for a likely cause, and not in vain. */
@@ -64,7 +64,7 @@ public record Suppression(
 
     /** What can suppress an alert. */
     public enum Kind implements Wire {
-        /** A {@link Silence}. */
+        /** A {@code Silence}. */
         SILENCE,
         /** A maintenance window of the configuration. */
         MAINTENANCE,
@@ -156,32 +156,13 @@ public record Suppression(
         };
     }
 
-    private String name() {
+    /** What suppresses the alert, as a sentence names it: {@code silence by ann}. */
+    public String name() {
         return switch (kind) {
             case SILENCE -> "silence by " + by;
             case MAINTENANCE -> MAINTENANCE + id;
             case CONSEQUENCE, POSSIBLE_CONSEQUENCE -> comment;
             case FLAPPING -> "flapping";
-        };
-    }
-
-    /** What {@link #ended(End)} says, as a field. */
-    public Circumstance circumstance(End end) {
-        if (end == End.NO_LONGER_APPLIES || kind == Kind.POSSIBLE_CONSEQUENCE) {
-            return Circumstance.mechanics(ended(end));
-        }
-        Circumstance.Kind outlasted =
-                isByAlert() ? Circumstance.Kind.OUTLASTED_CAUSE : Circumstance.Kind.OUTLASTED_PAUSE;
-        return new Circumstance(
-                end == End.OVER ? outlasted : Circumstance.Kind.UNKNOWN_AFTER_CAUSE, ended(end), name());
-    }
-
-    /** Why receivers are notified of the alert once this is over; null if nothing was held back. */
-    public Reason over(End end) {
-        return switch (kind) {
-            case SILENCE, CONSEQUENCE, FLAPPING -> Reason.RELEASED;
-            case MAINTENANCE -> end == End.OVER ? Reason.MAINTENANCE_OVER : Reason.RELEASED;
-            case POSSIBLE_CONSEQUENCE -> null;
         };
     }
 
@@ -193,16 +174,6 @@ public record Suppression(
     /** Whether the cause has ended, at {@link #since}, and the alert waits for its next reading. */
     public boolean awaitsReading() {
         return kind == Kind.CONSEQUENCE && until != null;
-    }
-
-    /**
-     * Whether a notification tells a person that a colleague has silenced the alert. It is an acknowledgement whose detail and note are
-     * the {@link #text} of the silence, and which expires with it.
-     */
-    public static boolean isSilenceNotice(Notification one) {
-        return one.change() == ChangeKind.ACKNOWLEDGED
-                && one.alert().ack() != null
-                && one.has(Circumstance.Kind.SILENCED);
     }
 
     /** Whether a cause that has fired suppresses an alert. */

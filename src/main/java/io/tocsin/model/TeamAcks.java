@@ -1,13 +1,9 @@
 package io.tocsin.model;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
- * The acknowledgements that {@linkplain AffectedTeam affected teams} have given for themselves, as a cause shows them.
+ * The acknowledgements that affected teams have given for themselves, as a cause shows them.
  *
  * @param given the earliest first
  * @param pauseEscalation whether they stop the escalation of the cause itself, because it has no team of its own
@@ -29,19 +25,6 @@ public record TeamAcks(List<Given> given, boolean pauseEscalation) {
         public Given {
             names = List.copyOf(names);
         }
-    }
-
-    /** Those of some teams. One that covers several teams is listed once. */
-    public static TeamAcks of(List<AffectedTeam> teams, boolean pauseEscalation) {
-        Map<Ack, List<AffectedTeam>> byAck = new LinkedHashMap<>();
-        teams.stream()
-                .filter(AffectedTeam::hasOwnAck)
-                .sorted(Comparator.comparing(team -> team.ack().at()))
-                .forEach(team -> byAck.computeIfAbsent(team.ack(), any -> new ArrayList<>())
-                        .add(team));
-        List<Given> given = new ArrayList<>();
-        byAck.forEach((ack, covered) -> given.add(new Given(ack, AffectedTeam.names(covered))));
-        return new TeamAcks(given, pauseEscalation);
     }
 
     /** Who gave them, such as {@code ann, bob}. */

@@ -1,5 +1,5 @@
 /**
- * The immutable records, enums and sealed types that all packages share. Rules and other applications use them too, so
+ * The API of rules and of the client: facts, conclusions and helpers, with what they need. Other applications load it, so
  * this package has no I/O and no clock. It may import only the JDK, and RE2/J in {@link BoundedRegex}.
  *
  * <h2>Where things are</h2>
@@ -12,19 +12,11 @@
  *       {@link Consequence}, {@link FlapDetection} and {@link ClusterHealth}.
  *   <li>{@link Rules} has the helpers that rules call. Its {@code label} has the built-in labels that silences and
  *       routes match.
- *   <li>{@link Text} parses durations such as {@code 90s}, and {@link WeekTime} weekdays and times of day.
- *       {@link TimeText} writes times in messages, and {@link TimeParser} reads those that people type.
- *   <li>{@link LabelMatcher} is a matcher of a silence, a maintenance window or a route, and {@link BoundedRegex}
- *       limits its expression.
- *   <li>{@link LabelSets} merges labels when sources disagree.
+ *   <li>{@link Text} parses durations such as {@code 90s}, and {@link BoundedRegex} limits a user's expression.
  *   <li>{@link Severity} lists the words that other systems use for severities, and {@link UnknownImpact} the warnings
  *       that do not wait for the morning.
- *   <li>{@link AlertPhase} says what an alert may do at present. {@link StateHistory} decides whether it flaps, and
- *       {@link Episode} joins the alerts of a problem that comes and goes.
  *   <li>{@link FailedNode} recognizes an alert that names a {@code failed_node}.
  *   <li>{@link Headline} is the one line that names an alert on a locked phone.
- *   <li>{@link Budget} bounds the bytes that are kept of all input, {@link Shares} divides it among names and senders, and
- *       {@link Footprint} estimates the bytes of a series.
  *   <li>{@link Limit} marks a constant as one of the documented limits.
  * </ul>
  */

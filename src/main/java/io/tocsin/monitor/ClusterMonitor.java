@@ -9,11 +9,7 @@ import io.tocsin.evaluate.SavedSession;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Cause;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
-import io.tocsin.model.SeenSource;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.alert.Lifecycle;
@@ -30,8 +26,12 @@ import io.tocsin.monitor.settle.SettleLoop;
 import io.tocsin.monitor.teams.AlertRouting;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.sources.SeenSource;
 import io.tocsin.store.ClusterSnapshot;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -98,7 +98,7 @@ public final class ClusterMonitor implements AutoCloseable {
             RuleSet rules,
             MonitorSettings settings,
             ClusterSnapshot stored,
-            Predicate<Life> rulesChanged,
+            Predicate<StoredAlert> rulesChanged,
             Instant now) {
         this(rules, settings, stored, rulesChanged, null, now);
     }
@@ -112,7 +112,7 @@ public final class ClusterMonitor implements AutoCloseable {
             RuleSet rules,
             MonitorSettings settings,
             ClusterSnapshot stored,
-            Predicate<Life> rulesChanged,
+            Predicate<StoredAlert> rulesChanged,
             ResumePoint resumed,
             Instant now) {
         ClusterSnapshot restored = MovedInstants.notInFuture(
@@ -165,7 +165,7 @@ public final class ClusterMonitor implements AutoCloseable {
             runDeadlines(now);
             if (resumed != null) {
                 session.saved().resumeAlerts(resumed);
-                settleLoop.settle(Cause.RESTORE, now);
+                settleLoop.settle(TransitionCause.RESTORE, now);
             }
         } catch (RuntimeException | StackOverflowError fault) {
             session.close();
@@ -194,7 +194,7 @@ public final class ClusterMonitor implements AutoCloseable {
         if (recipientsChanged) {
             recipientsChanged = false;
             parts.escalator.recipientsChanged(now);
-            settleLoop.settle(Cause.COMMAND, now);
+            settleLoop.settle(TransitionCause.COMMAND, now);
         }
     }
 
@@ -210,7 +210,7 @@ public final class ClusterMonitor implements AutoCloseable {
             parts.webhooks.runDeadlines(now);
             parts.deadlines.runDeadlines(now);
             parts.recoveries.runDeadlines(now);
-            settleLoop.settle(Cause.DEADLINE, now);
+            settleLoop.settle(TransitionCause.DEADLINE, now);
         }
     }
 
@@ -226,11 +226,11 @@ public final class ClusterMonitor implements AutoCloseable {
         }
         for (String node : session.view().sources().drainGone()) {
             String because = "node " + node + " is gone: it is silent, and telemetry.transient_nodes lists it";
-            parts.removal.forget(node, Cause.EXPIRY, because, null);
+            parts.removal.forget(node, TransitionCause.EXPIRY, because, null);
             alerts.step().forgotten(new Step.ForgottenNode(node, because, null, false));
         }
         parts.telemetryFindings.updateNameFindings();
-        settleLoop.settle(Cause.EXPIRY, now);
+        settleLoop.settle(TransitionCause.EXPIRY, now);
     }
 
     /** While the monitor catches up, all that expires within a second does so at its end, so that the rules fire once for it. */
@@ -322,12 +322,12 @@ public final class ClusterMonitor implements AutoCloseable {
 
     private void settleSpellings() {
         if (parts.telemetryFindings.updateSpellings()) {
-            settleLoop.settle(Cause.READING, now);
+            settleLoop.settle(TransitionCause.READING, now);
         }
     }
 
     /** The waiting teams of a cause, by their receivers and rotas, if Tocsin cannot tell for which a person responds; else empty. */
-    public List<String> teamChoices(Life cause, String person) {
+    public List<String> teamChoices(StoredAlert cause, String person) {
         return parts.responses.teamChoices(cause, person, now);
     }
 
@@ -363,8 +363,8 @@ public final class ClusterMonitor implements AutoCloseable {
             suppressions().useSilences(bridged, now);
         }
         advance(at);
-        parts.suppressor.useSilences(silences, Cause.COMMAND, now);
-        settleLoop.settle(Cause.COMMAND, now);
+        parts.suppressor.useSilences(silences, TransitionCause.COMMAND, now);
+        settleLoop.settle(TransitionCause.COMMAND, now);
     }
 
     /** The receivers behind the names that rules use. */
@@ -399,7 +399,7 @@ public final class ClusterMonitor implements AutoCloseable {
     public void reconfigure(Recipients others, OutputSettings changed) {
         useReceivers(others, changed);
         reload.reroute(Set.of(), recipients, outputs, now);
-        settleLoop.settle(Cause.COMMAND, now);
+        settleLoop.settle(TransitionCause.COMMAND, now);
     }
 
     private void useReceivers(Recipients others, OutputSettings changed) {
@@ -441,10 +441,10 @@ public final class ClusterMonitor implements AutoCloseable {
     }
 
     /** Opens an alert for a finding that no rule has drawn and that holds for good; for simulations. */
-    public void assume(Standing finding, Instant at) {
+    public void assume(ActiveFinding finding, Instant at) {
         advance(at);
         parts.evidence.assume(finding);
-        settleLoop.settle(Cause.READING, now);
+        settleLoop.settle(TransitionCause.READING, now);
     }
 
     /** As {@link #drain(boolean)} while the store is available. */
@@ -513,7 +513,7 @@ public final class ClusterMonitor implements AutoCloseable {
 
     /** The open alerts, pending ones included. */
     public List<Alert> openAlerts() {
-        return alerts.openLives().stream().map(Life::alert).toList();
+        return alerts.openLives().stream().map(StoredAlert::alert).toList();
     }
 
     /** Whether it has no readings, windows, sources, keys of webhooks or open alerts, and no alerts that wait for the report about a maintenance. */

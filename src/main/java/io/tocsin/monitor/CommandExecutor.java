@@ -1,6 +1,5 @@
 package io.tocsin.monitor;
 
-import io.tocsin.model.Cause;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.evidence.InternalFindings;
@@ -16,6 +15,7 @@ import io.tocsin.monitor.responses.ScopeCheck;
 import io.tocsin.monitor.settle.SettleLoop;
 import io.tocsin.monitor.webhooks.WebhookAlerts;
 import io.tocsin.silence.AccountScope;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -91,10 +91,10 @@ final class CommandExecutor {
             monitor.enableExpiry(expiry.enabled());
         } else if (command instanceof Command.RulesVerdict verdict) {
             evidence.report(InternalFindings.REJECTED, "rules", InternalFindings.rejected(verdict));
-            settleLoop.settle(Cause.RULES, now);
+            settleLoop.settle(TransitionCause.RULES, now);
         } else if (command instanceof Command.MemberProblem report) {
             evidence.report(InternalFindings.MEMBER_PROBLEM, report.subject(), InternalFindings.memberProblem(report));
-            settleLoop.settle(Cause.READING, now);
+            settleLoop.settle(TransitionCause.READING, now);
         }
         return CommandResult.done(null);
     }
@@ -114,7 +114,7 @@ final class CommandExecutor {
                 node,
                 "no further recovery actions on " + node + ", set by " + by + (reason.isEmpty() ? "" : ": " + reason)
                         + "; resolve this alert to allow them"));
-        settleLoop.settle(Cause.COMMAND, now);
+        settleLoop.settle(TransitionCause.COMMAND, now);
         return CommandResult.done(alerts.life(InternalFindings.recoveryOffKey(monitor.cluster(), node))
                 .alert());
     }

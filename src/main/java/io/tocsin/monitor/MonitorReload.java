@@ -5,8 +5,6 @@ import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Lifecycle;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.evidence.RetitledRules;
@@ -14,6 +12,8 @@ import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.plan.Rerouting;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -84,23 +84,23 @@ final class MonitorReload {
         }
         parts.telemetryFindings.updateSpellings();
         beforeAlertsChange.run();
-        parts.settleLoop.settle(Cause.RULES, now);
+        parts.settleLoop.settle(TransitionCause.RULES, now);
         for (AlertKey key : unconfirmed) {
-            Life life = alerts.life(key);
+            StoredAlert life = alerts.life(key);
             if (life != null && evidence.endedByRuleChange(life)) {
-                parts.assessor.reassess(key, Cause.RULES, now);
+                parts.assessor.reassess(key, TransitionCause.RULES, now);
             }
         }
-        parts.settleLoop.settle(Cause.RULES, now);
+        parts.settleLoop.settle(TransitionCause.RULES, now);
     }
 
     /** Lets the new rules see which of them hold an alert. Other reasons are no transition, so its fact may not say that yet. */
     private void passOnKeptAlerts(RuleSet rules) {
         RetitledRules titles = new RetitledRules(rules);
         RuleSet former = session.view().rules();
-        for (Life life :
+        for (StoredAlert life :
                 alerts.openLives().stream().filter(RetitledRules::isKept).toList()) {
-            Life followed = titles.follow(life, rule -> former.written(rule) != null);
+            StoredAlert followed = titles.follow(life, rule -> former.written(rule) != null);
             if (followed != life) {
                 alerts.replaceIfOpen(followed);
                 alerts.store(followed);
@@ -113,11 +113,11 @@ final class MonitorReload {
     void reroute(Set<AlertKey> ending, Recipients recipients, OutputSettings outputs, Instant now) {
         List<String> fired = alerts.openLives().stream()
                 .filter(life -> life.alert().state() != AlertState.PENDING)
-                .sorted(Life.OLDEST_FIRST)
+                .sorted(StoredAlert.OLDEST_FIRST)
                 .map(life -> life.alert().id())
                 .toList();
         for (String id : fired) {
-            Life life = alerts.life(id);
+            StoredAlert life = alerts.life(id);
             boolean ends = ending.contains(life.alert().key());
             Set<String> routes = ends ? Set.of() : parts.routing.routes(life);
             parts.notifications.reroute(life, new Rerouting(life, routes, recipients, outputs.removed(), now), now);

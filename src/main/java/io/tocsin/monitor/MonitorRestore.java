@@ -3,9 +3,6 @@ package io.tocsin.monitor;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.VaryingLabel;
-import io.tocsin.model.Because;
-import io.tocsin.model.Cause;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
 import io.tocsin.monitor.earlier.StoredGuesses;
@@ -20,6 +17,9 @@ import io.tocsin.monitor.readings.Replicas;
 import io.tocsin.monitor.webhooks.WebhookKeys;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -51,7 +51,7 @@ final class MonitorRestore {
                 .filter(Source.class::isInstance)
                 .forEach(fact -> session.view().sources().restoreUnheard((Source) fact));
         restored.open().stream()
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .filter(alert -> alert.node() == null)
                 .forEach(alert -> session.saved().restoreSilentNodes(alert.subject()));
     }
@@ -83,7 +83,7 @@ final class MonitorRestore {
      *
      * @param rulesChanged whether a rule that supports an alert was edited or removed since it was stored
      */
-    void alerts(MonitorParts parts, MonitorSettings settings, Predicate<Life> rulesChanged) {
+    void alerts(MonitorParts parts, MonitorSettings settings, Predicate<StoredAlert> rulesChanged) {
         restored.recovered().forEach(parts.recoveries::count);
         restored.open().forEach(parts.nodeResolver::restore);
         parts.settleLoop.excludeStuck(settings.stuck());
@@ -93,11 +93,11 @@ final class MonitorRestore {
         reassess(parts, settings, rulesChanged);
     }
 
-    private void reassess(MonitorParts parts, MonitorSettings settings, Predicate<Life> rulesChanged) {
+    private void reassess(MonitorParts parts, MonitorSettings settings, Predicate<StoredAlert> rulesChanged) {
         AlertEvidence evidence = parts.evidence;
         parts.alerts.step().collapseEscalations();
-        parts.suppressor.useSilences(settings.silences(), Cause.RESTORE, now);
-        for (Life life : restored.open()) {
+        parts.suppressor.useSilences(settings.silences(), TransitionCause.RESTORE, now);
+        for (StoredAlert life : restored.open()) {
             parts.recoveries.restore(life, now);
             if (life.alert().alertType().equals(InternalFindings.RECOVERY_OFF)) {
                 evidence.assume(InternalFindings.recoveryOff(
@@ -120,13 +120,15 @@ final class MonitorRestore {
         parts.webhooks.restore(restored.open(), now);
         parts.pages.restore(restored.open());
         parts.telemetryFindings.updateNameFindings();
-        parts.settleLoop.settle(Cause.RESTORE, now);
-        for (Life life : restored.open()) {
-            Cause cause = rulesChanged.test(life) && AlertEvidence.reproducible(life) ? Cause.RULES : Cause.RESTORE;
+        parts.settleLoop.settle(TransitionCause.RESTORE, now);
+        for (StoredAlert life : restored.open()) {
+            TransitionCause cause = rulesChanged.test(life) && AlertEvidence.reproducible(life)
+                    ? TransitionCause.RULES
+                    : TransitionCause.RESTORE;
             parts.assessor.reassess(life.alert().key(), cause, now);
             parts.escalator.escalate(life.alert().id(), now, false);
         }
-        parts.settleLoop.settle(Cause.RESTORE, now);
+        parts.settleLoop.settle(TransitionCause.RESTORE, now);
         parts.alerts.reassessMuted(now.plus(settings.session().defaultTtl()));
     }
 
@@ -135,15 +137,21 @@ final class MonitorRestore {
      * kept no last words. Rules may also have got other titles meanwhile.
      */
     static ClusterSnapshot inPresentForm(
-            ClusterSnapshot stored, RuleSet rules, Predicate<Life> rulesChanged, Recipients recipients, Instant now) {
+            ClusterSnapshot stored,
+            RuleSet rules,
+            Predicate<StoredAlert> rulesChanged,
+            Recipients recipients,
+            Instant now) {
         RetitledRules titles = new RetitledRules(rules);
-        List<Life> open = stored.open().stream()
+        List<StoredAlert> open = stored.open().stream()
                 .map(life -> titles.follow(
                         life, rule -> rulesChanged instanceof ChangedRules history && history.existed(life, rule)))
-                .map(life -> new Life(
+                .map(life -> new StoredAlert(
                         life.alert(),
                         life.tracking(),
-                        life.because().stream().map(Because::withDerivedAsText).toList()))
+                        life.because().stream()
+                                .map(StoredFinding::withDerivedAsText)
+                                .toList()))
                 .toList();
         return new ClusterSnapshot(
                         stored.epoch(),

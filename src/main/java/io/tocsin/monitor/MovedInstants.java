@@ -1,16 +1,16 @@
 package io.tocsin.monitor;
 
-import io.tocsin.model.Because;
 import io.tocsin.model.Head;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
-import io.tocsin.model.RecoveryLog;
-import io.tocsin.model.SeenSource;
-import io.tocsin.model.StateHistory;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.Tracking;
 import io.tocsin.monitor.readings.ClockFindings;
+import io.tocsin.sources.SeenSource;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.RecoveryLog;
+import io.tocsin.tracking.StateHistory;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -94,20 +94,20 @@ final class MovedInstants {
                 .withReadings(restored.readings().stream().map(this::replace).toList());
     }
 
-    private Life replace(Life life) {
-        Tracking tracking = life.tracking();
-        List<Tracking.Hold> holds = tracking.holds().stream()
-                .map(hold -> new Tracking.Hold(
+    private StoredAlert replace(StoredAlert life) {
+        LifecycleState tracking = life.tracking();
+        List<LifecycleState.Hold> holds = tracking.holds().stream()
+                .map(hold -> new LifecycleState.Hold(
                         hold.rule(), hold.severity(), replace(hold.since()), replace(hold.drainingSince())))
                 .toList();
         Map<String, Instant> reminders = new HashMap<>(tracking.reminders());
         reminders.replaceAll((receiver, at) -> at.plus(by));
-        return new Life(
+        return new StoredAlert(
                 ClockFindings.afterJump(life.alert(), by)
                         .escalatingLater(by)
                         .notAfter(now)
                         .suppressed(replace(life.alert().suppression())),
-                new Tracking(
+                new LifecycleState(
                         tracking.life(),
                         holds,
                         replace(tracking.clearSince()),
@@ -164,7 +164,7 @@ final class MovedInstants {
                 replace(history.criticalSince()));
     }
 
-    private Because replace(Because because) {
+    private StoredFinding replace(StoredFinding because) {
         return because.lost(
                 replace(because.lostAt()),
                 because.facts().stream().map(this::replace).toList());

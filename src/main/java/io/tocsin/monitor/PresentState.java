@@ -2,10 +2,10 @@ package io.tocsin.monitor;
 
 import io.tocsin.evaluate.StateBlocks;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,8 +33,8 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
 
     /** The alerts, sources and lasting readings of a monitor. */
     public static ClusterSnapshot snapshot(ClusterMonitor monitor) {
-        List<Life> open = monitor.registry().openLives().stream()
-                .sorted(Life.OLDEST_FIRST)
+        List<StoredAlert> open = monitor.registry().openLives().stream()
+                .sorted(StoredAlert.OLDEST_FIRST)
                 .toList();
 
         List<ClusterSnapshot.Fired> fired = new ArrayList<>();
@@ -60,8 +60,8 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
     }
 
     /** As {@link ClusterSnapshot#interrupted}. */
-    private static List<Life> continuable(ClusterMonitor monitor) {
-        Map<AlertKey, Life> lives = new LinkedHashMap<>();
+    private static List<StoredAlert> continuable(ClusterMonitor monitor) {
+        Map<AlertKey, StoredAlert> lives = new LinkedHashMap<>();
         monitor.parts()
                 .outages
                 .endedAlerts()

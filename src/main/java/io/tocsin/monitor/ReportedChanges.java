@@ -3,19 +3,19 @@ package io.tocsin.monitor;
 import io.tocsin.evaluate.NodeNames;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Cause;
 import io.tocsin.model.Change;
 import io.tocsin.model.Finding;
-import io.tocsin.model.Life;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.RuleRef;
-import io.tocsin.model.Standing;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.responses.CommandResult;
 import io.tocsin.monitor.settle.SettleLoop;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -48,16 +48,17 @@ record ReportedChanges(SessionView session, AlertRegistry alerts, AlertEvidence 
         // a rollback two minutes after the deploy is a change of its own
         alerts.end(
                 life -> findings.containsKey(life.alert().key()),
-                new Signal.Gone(Cause.COMMAND, "another change was reported", null, Resolution.Basis.RECOVERY),
+                new Signal.Gone(
+                        TransitionCause.COMMAND, "another change was reported", null, Resolution.Basis.RECOVERY),
                 now);
-        findings.values().forEach(finding -> evidence.assume(new Standing(finding, RULE, List.of(), 0)));
-        settleLoop.settle(Cause.COMMAND, now);
+        findings.values().forEach(finding -> evidence.assume(new ActiveFinding(finding, RULE, List.of(), 0)));
+        settleLoop.settle(TransitionCause.COMMAND, now);
 
         JsonArray ids = new JsonArray();
         JsonArray unknown = new JsonArray();
         findings.forEach((key, finding) -> {
             evidence.report(key.alertType(), key.subject(), null);
-            Life life = alerts.life(key);
+            StoredAlert life = alerts.life(key);
             if (life != null) {
                 ids.add(life.alert().id());
             }
@@ -65,7 +66,7 @@ record ReportedChanges(SessionView session, AlertRegistry alerts, AlertEvidence 
                 unknown.add(finding.node());
             }
         });
-        settleLoop.settle(Cause.READING, now);
+        settleLoop.settle(TransitionCause.READING, now);
         return new CommandResult(
                 null, JsonObject.of("cluster", report.cluster(), "alert_ids", ids, "unknown_nodes", unknown), 0, null);
     }

@@ -1,6 +1,6 @@
 package io.tocsin.notify;
 
-import io.tocsin.model.Notification;
+import io.tocsin.tracking.Notification;
 import java.util.Optional;
 
 /** Gives the paths below Tocsin's address at which a person responds to a message without a log-in. */

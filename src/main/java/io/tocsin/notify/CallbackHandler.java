@@ -1,11 +1,11 @@
 package io.tocsin.notify;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.clock.TokenBucket;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;

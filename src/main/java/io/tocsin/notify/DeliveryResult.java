@@ -1,7 +1,7 @@
 package io.tocsin.notify;
 
-import io.tocsin.model.Notification;
 import io.tocsin.notify.ReceiverHealth.Fault;
+import io.tocsin.tracking.Notification;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.tocsin.notify;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertNames;
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.Text;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.Notification;
 import java.util.regex.Pattern;
 
 /** Words the {@link Circumstance}s of a notification for somebody who needs to know about the fault, and not about Tocsin. */

@@ -1,20 +1,19 @@
 package io.tocsin.notify;
 
+import io.tocsin.display.ChangesBefore;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Change;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.Headline;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Notification;
 import io.tocsin.model.PageAlert;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeText;
+import io.tocsin.platform.time.TimeText;
 import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -291,7 +290,7 @@ public record Digest(List<Notification> notifications, Instant at) {
         if (one.change() == ChangeKind.ROUTED) {
             return "open";
         }
-        return Suppression.isSilenceNotice(one) ? "silenced" : NotificationText.happened(one.change());
+        return one.isSilenceNotice() ? "silenced" : NotificationText.happened(one.change());
     }
 
     private String count(ChangeKind change, Map<Severity, Integer> severities) {

@@ -2,7 +2,7 @@ package io.tocsin.notify;
 
 import io.tocsin.connect.SecretFilter;
 import io.tocsin.model.Loopback;
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.tocsin.notify;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Notification;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;

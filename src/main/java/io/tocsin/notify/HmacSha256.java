@@ -1,8 +1,8 @@
 package io.tocsin.notify;
 
-import io.tocsin.model.Secret;
 import io.tocsin.model.Sha256;
-import io.tocsin.model.Tokens;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.platform.secret.Tokens;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.tocsin.notify;
 
+import io.tocsin.display.AlertLinks;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertLinks;
 import io.tocsin.model.Loopback;
-import io.tocsin.model.Notification;
+import io.tocsin.tracking.Notification;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.tocsin.notify;
 
-import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Tokens;
+import io.tocsin.platform.secret.Tokens;
+import io.tocsin.tracking.Notification;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;

@@ -1,26 +1,26 @@
 package io.tocsin.notify;
 
+import io.tocsin.display.AlertLinks;
+import io.tocsin.display.ChangesBefore;
+import io.tocsin.display.EffectsText;
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertLinks;
 import io.tocsin.model.AlertNames;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.ChangesBefore;
-import io.tocsin.model.EffectsText;
 import io.tocsin.model.GroupLink;
 import io.tocsin.model.Headline;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Limit;
 import io.tocsin.model.LimitType;
-import io.tocsin.model.Notification;
 import io.tocsin.model.PageAlert;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Symptom;
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeText;
+import io.tocsin.platform.time.TimeText;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -127,7 +127,7 @@ public final class NotificationText {
             return plainTitle(alert);
         }
         String headline = part.apply(parts(notification));
-        if (Suppression.isSilenceNotice(notification)) {
+        if (notification.isSilenceNotice()) {
             Instant until = alert.ack().expiresAt();
             return "Silenced by " + alert.ack().by() + (until == null ? "" : " until " + Rules.time(until)) + ": "
                     + headline;
@@ -140,7 +140,7 @@ public final class NotificationText {
             case ACK_EXPIRED -> "No longer acknowledged: " + headline;
             case RESOLVED ->
                 Headline.back(alert)
-                        .filter(any -> notification.reason() != Reason.DURING_MAINTENANCE)
+                        .filter(any -> notification.reason() != ChangeReason.DURING_MAINTENANCE)
                         .map(back -> "Resolved: " + back + when(notification))
                         .orElseGet(() -> (alert.hasEndedUnconfirmed() ? "Closed unconfirmed" : "Resolved")
                                 + (isAwaitedEnd(notification) ? " too" : when(notification)) + ": " + headline);
@@ -160,7 +160,7 @@ public final class NotificationText {
     /** Its reader knows the alert only by the few words in the end of another one, so figures would read as news. */
     private static boolean isAwaitedEnd(Notification notification) {
         return notification.change() == ChangeKind.RESOLVED
-                && notification.reason() == Reason.CONSEQUENCES
+                && notification.reason() == ChangeReason.CONSEQUENCES
                 && notification.first()
                 && !notification.alert().hasEndedUnconfirmed();
     }
@@ -216,7 +216,7 @@ public final class NotificationText {
     /** {@code " after 8 minutes"}, or {@code " during maintenance backup"} if the alert began and ended within it. */
     private static String when(Notification notification) {
         Alert alert = notification.alert();
-        if (notification.reason() == Reason.DURING_MAINTENANCE && alert.suppression() != null) {
+        if (notification.reason() == ChangeReason.DURING_MAINTENANCE && alert.suppression() != null) {
             return " during maintenance " + alert.suppression().id();
         }
         return alert.resolution() == null ? "" : " after " + Headline.lasted(alert);
@@ -248,7 +248,7 @@ public final class NotificationText {
         }
         if (alert.ack() != null && !over) {
             boolean told = notification.change() == ChangeKind.ACKNOWLEDGED;
-            String note = Suppression.isSilenceNotice(notification) && alert.suppression() != null
+            String note = notification.isSilenceNotice() && alert.suppression() != null
                     ? alert.suppression().comment()
                     : alert.ack().message();
             lines.add(told ? note == null || note.isBlank() ? "" : "Note: " + note : answered(alert.ack()));

@@ -2,8 +2,8 @@ package io.tocsin.notify;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
+import io.tocsin.tracking.Notification;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

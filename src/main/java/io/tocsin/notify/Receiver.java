@@ -1,9 +1,9 @@
 package io.tocsin.notify;
 
-import io.tocsin.model.Notification;
 import io.tocsin.oncall.service.PlainText;
 import io.tocsin.store.outbox.ChangeFilter;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;

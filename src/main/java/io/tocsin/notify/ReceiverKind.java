@@ -1,7 +1,7 @@
 package io.tocsin.notify;
 
-import io.tocsin.model.Notification;
 import io.tocsin.platform.settings.KindKeys;
+import io.tocsin.tracking.Notification;
 import java.net.URL;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.tocsin.notify;
 
-import io.tocsin.model.Secret;
 import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.store.outbox.DeliveryTraits;
 import java.time.Duration;
 import java.util.List;

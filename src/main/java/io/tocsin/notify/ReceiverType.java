@@ -1,8 +1,8 @@
 package io.tocsin.notify;
 
-import io.tocsin.model.Notification;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.RecordBuilder;
+import io.tocsin.tracking.Notification;
 
 /**
  * A kind of receiver that users configure as an entry of {@code receivers}, such as {@code slack}.

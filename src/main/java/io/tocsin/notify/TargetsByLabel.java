@@ -1,11 +1,11 @@
 package io.tocsin.notify;
 
 import io.tocsin.model.Limit;
-import io.tocsin.model.TargetName;
 import io.tocsin.model.Text;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.YamlNode;
+import io.tocsin.recipients.DerivedReceiverName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Turns a receiver whose target has a label, {@code channel: "#{{label.team}}"}, into ordinary ones: one for each value in {@code
- * allowed}, with a {@link TargetName}, and one under its own name with the target in {@code default}. So each channel has its own
+ * allowed}, with a {@link DerivedReceiverName}, and one under its own name with the target in {@code default}. So each channel has its own
  * messages, groups and rate limit, and no text of an alert becomes part of an address.
  */
 public final class TargetsByLabel {
@@ -121,7 +121,7 @@ public final class TargetsByLabel {
                             + " is missing or not in allowed");
         }
         return values.stream()
-                .filter(value -> !TargetName.VALUE.matcher(value).matches())
+                .filter(value -> !DerivedReceiverName.VALUE.matcher(value).matches())
                 .findFirst()
                 .flatMap(value -> mistake(
                         ALLOWED,
@@ -147,7 +147,7 @@ public final class TargetsByLabel {
             keys.entries()
                     .putIfAbsent(
                             "type", new YamlNode.Entry(keys.place(), new YamlNode.Scalar(keys.place(), name, name)));
-            derived.put(new TargetName(name, labels.get(0), value).toString(), keys);
+            derived.put(new DerivedReceiverName(name, labels.get(0), value).toString(), keys);
         }
         return derived;
     }

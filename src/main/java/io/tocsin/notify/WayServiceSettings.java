@@ -1,6 +1,6 @@
 package io.tocsin.notify;
 
-import io.tocsin.model.WayKind;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  */
 public interface WayServiceSettings {
     /** The ways that it offers with these settings. */
-    Set<WayKind> ways();
+    Set<ContactMethodKind> ways();
 
     /**
      * The settings of the receiver that is one of these ways for a person. {@link RunningKind#create} makes the receiver from them, also
@@ -20,7 +20,7 @@ public interface WayServiceSettings {
      *
      * @param zone the time zone of the person
      */
-    WaySettings settings(String person, WayKind way, ZoneId zone);
+    WaySettings settings(String person, ContactMethodKind way, ZoneId zone);
 
     /** Whether its messages contain a link to respond. */
     default boolean hasAnswerLink() {
@@ -28,7 +28,7 @@ public interface WayServiceSettings {
     }
 
     /** The ways that services offer together. */
-    static Set<WayKind> ways(List<WayServiceSettings> services) {
+    static Set<ContactMethodKind> ways(List<WayServiceSettings> services) {
         return services.stream().flatMap(service -> service.ways().stream()).collect(Collectors.toSet());
     }
 

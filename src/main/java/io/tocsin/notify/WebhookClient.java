@@ -1,11 +1,11 @@
 package io.tocsin.notify;
 
-import io.tocsin.bus.ProductVersion;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.HttpTarget;
 import io.tocsin.connect.UnreadHeadersException;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
+import io.tocsin.platform.process.ProductVersion;
+import io.tocsin.platform.secret.Secret;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

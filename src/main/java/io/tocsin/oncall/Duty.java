@@ -3,8 +3,8 @@ package io.tocsin.oncall;
 import static com.fasterxml.jackson.annotation.JsonFormat.Shape.ARRAY;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import io.tocsin.model.Takeover;
 import io.tocsin.oncall.OnCallSettings.Rota;
+import io.tocsin.recipients.RotaOverride;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 public record Duty(String rota, Instant from, Instant to) {
     /** By person, the duties within a time, earliest first. They are as planned, whether the person can be reached or not. */
     public static Map<String, List<Duty>> byPerson(
-            Collection<Rota> rotas, List<Takeover> takeovers, TimeOff timeOff, Instant from, Instant to) {
+            Collection<Rota> rotas, List<RotaOverride> takeovers, TimeOff timeOff, Instant from, Instant to) {
         return byPerson(rotas, takeovers, timeOff, person -> true, from, to);
     }
 
@@ -35,7 +35,7 @@ public record Duty(String rota, Instant from, Instant to) {
      */
     public static Map<String, List<Duty>> byPerson(
             Collection<Rota> rotas,
-            List<Takeover> takeovers,
+            List<RotaOverride> takeovers,
             TimeOff timeOff,
             Predicate<String> serves,
             Instant from,
@@ -56,7 +56,7 @@ public record Duty(String rota, Instant from, Instant to) {
     /** The same with only the duties that people have in place of somebody who is away or passed over. */
     public static Map<String, List<Duty>> coversByPerson(
             Collection<Rota> rotas,
-            List<Takeover> takeovers,
+            List<RotaOverride> takeovers,
             TimeOff timeOff,
             Predicate<String> serves,
             Instant from,
@@ -69,7 +69,7 @@ public record Duty(String rota, Instant from, Instant to) {
     }
 
     /** The time of a takeover. */
-    public static Duty of(Takeover takeover) {
+    public static Duty of(RotaOverride takeover) {
         return new Duty(takeover.rota(), takeover.startsAt(), takeover.endsAt());
     }
 

@@ -1,9 +1,9 @@
 package io.tocsin.oncall;
 
 import io.tocsin.model.Text;
-import io.tocsin.model.WeekTime;
 import io.tocsin.oncall.OnCallSettings.Cadence;
 import io.tocsin.platform.settings.ConfigSection;
+import io.tocsin.platform.time.WeekTime;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.tocsin.oncall;
 
-import io.tocsin.model.Takeover;
 import io.tocsin.oncall.PersonSettings.QuietHours;
+import io.tocsin.recipients.RotaOverride;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -33,7 +33,8 @@ public record KnownDuties(List<Duty> duties, Instant until, Instant since, List<
      * @param takeovers those of all people
      * @param night the hours in which the person sleeps
      */
-    public record Plan(String person, List<Duty> duties, Instant until, List<Takeover> takeovers, QuietHours night) {}
+    public record Plan(
+            String person, List<Duty> duties, Instant until, List<RotaOverride> takeovers, QuietHours night) {}
 
     /**
      * What a person has to be told now.

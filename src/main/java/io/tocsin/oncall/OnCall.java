@@ -1,8 +1,8 @@
 package io.tocsin.oncall;
 
-import io.tocsin.model.Takeover;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings.QuietHours;
+import io.tocsin.recipients.RotaOverride;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -24,8 +24,8 @@ public final class OnCall implements Supplier<Recipients> {
 
     private Set<String> receivers;
     private volatile OnCallSettings settings;
-    private volatile List<Takeover> takeovers = List.of();
-    private volatile List<Takeover> withPast = List.of();
+    private volatile List<RotaOverride> takeovers = List.of();
+    private volatile List<RotaOverride> withPast = List.of();
     private volatile Map<String, StoredWays> ways = Map.of();
     private volatile List<Absence> absences = List.of();
     private volatile Recipients recipients;
@@ -50,9 +50,9 @@ public final class OnCall implements Supplier<Recipients> {
      *
      * @param now those that ended before are left out
      */
-    public synchronized void replace(List<Takeover> all, Instant now) {
+    public synchronized void replace(List<RotaOverride> all, Instant now) {
         withPast = List.copyOf(all);
-        List<Takeover> present =
+        List<RotaOverride> present =
                 all.stream().filter(one -> one.endsAt().isAfter(now)).toList();
         if (!present.equals(takeovers)) {
             takeovers = present;
@@ -156,15 +156,15 @@ public final class OnCall implements Supplier<Recipients> {
     }
 
     /** Adds takeovers all at once, or replaces those with the same ids. */
-    public synchronized void put(List<Takeover> changed, Instant now) {
-        List<Takeover> all = new ArrayList<>(withPast);
+    public synchronized void put(List<RotaOverride> changed, Instant now) {
+        List<RotaOverride> all = new ArrayList<>(withPast);
         all.removeIf(one -> changed.stream().anyMatch(other -> other.id().equals(one.id())));
         all.addAll(changed);
         replace(all, now);
     }
 
     /** The takeovers that have not ended. */
-    public List<Takeover> takeovers() {
+    public List<RotaOverride> takeovers() {
         return takeovers;
     }
 

@@ -4,7 +4,6 @@ import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Hours;
 import io.tocsin.oncall.OnCallSettings.Layer;
@@ -15,6 +14,7 @@ import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.SettingProblem;
 import io.tocsin.platform.settings.YamlNode;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.silence.MaintenanceReader;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -45,7 +45,7 @@ public final class OnCallReader {
     private final Set<String> receivers;
     private final Map<String, List<Contact>> people = new LinkedHashMap<>();
     private final Map<String, PersonSettings> personSettings = new LinkedHashMap<>();
-    private final Set<WayKind> ways;
+    private final Set<ContactMethodKind> ways;
     private final Map<String, ZoneId> receiverZones = new LinkedHashMap<>();
     private final Map<String, ConfigSection> testedRotas = new LinkedHashMap<>();
 
@@ -67,7 +67,7 @@ public final class OnCallReader {
      * @param receivers the names of the configured receivers
      * @param ways the ways whose service is configured
      */
-    public OnCallReader(Map<String, String> routedLike, Set<String> receivers, Set<WayKind> ways) {
+    public OnCallReader(Map<String, String> routedLike, Set<String> receivers, Set<ContactMethodKind> ways) {
         this.ways = ways;
         this.routedLike = routedLike;
         this.receivers = receivers;
@@ -80,7 +80,7 @@ public final class OnCallReader {
     public static OnCallSettings read(YamlNode.Mapping keys, Consumer<SettingProblem> problems) {
         ProblemCollector report = new ProblemCollector();
         ConfigSection root = new ConfigSection(Key.COMMON, keys, report);
-        OnCallReader reader = new OnCallReader(Map.of(), Set.of(), Set.of(WayKind.values()));
+        OnCallReader reader = new OnCallReader(Map.of(), Set.of(), Set.of(ContactMethodKind.values()));
         reader.sparesSleepers = false;
         OnCallSettings settings = reader.read(root, ZoneOffset.UTC, ZoneOffset.UTC);
         report.problems().forEach(problems);

@@ -1,7 +1,7 @@
 package io.tocsin.oncall;
 
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCallSettings.Contact;
+import io.tocsin.recipients.ContactMethodKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +21,7 @@ public record OwnContacts(Recipients recipients, Set<String> routed) {
         OnCallSettings settings = recipients.settings();
         return recipients
                 .personOf(receiver)
-                .filter(person -> WayKind.isWay(receiver)
+                .filter(person -> ContactMethodKind.isWay(receiver)
                         || !settings.defaultRoutes().containsKey(receiver)
                                 && !settings.routedLike().containsKey(receiver)
                                 && (receiver.equals(person) || !routed.contains(receiver)));

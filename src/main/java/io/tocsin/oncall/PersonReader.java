@@ -1,12 +1,12 @@
 package io.tocsin.oncall;
 
 import io.tocsin.model.DidYouMean;
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings.Defaults;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.YamlNode;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -25,12 +25,12 @@ public final class PersonReader {
 
     private final String name;
     private final ConfigSection entry;
-    private final Set<WayKind> available;
+    private final Set<ContactMethodKind> available;
     private final Defaults defaults;
     private final List<Contact> expected = new ArrayList<>();
 
     /** @param available the ways whose service is configured */
-    PersonReader(String name, ConfigSection entry, Set<WayKind> available, Defaults defaults) {
+    PersonReader(String name, ConfigSection entry, Set<ContactMethodKind> available, Defaults defaults) {
         this.defaults = defaults;
         this.name = name;
         this.entry = entry;
@@ -47,7 +47,7 @@ public final class PersonReader {
         ZoneId zone =
                 entry.has("time_zone") ? entry.byDefault("time_zone", usualZone).value("time_zone") : usualZone;
         String phone = entry.parsed("phone", entry.optional("phone"), PersonSettings::number);
-        if (phone != null && available.stream().noneMatch(WayKind::needsNumber)) {
+        if (phone != null && available.stream().noneMatch(ContactMethodKind::needsNumber)) {
             entry.warning("phone", "has no effect without the section phone");
         }
         List<Contact> contacts = ways(phone);
@@ -92,7 +92,7 @@ public final class PersonReader {
         entry.checkDistinct("ways", written.stream().map(Contact::receiver).toList());
         List<Contact> ways = new ArrayList<>();
         for (Contact contact : usual ? USUAL : written) {
-            WayKind way = WayKind.named(contact.receiver()).orElse(null);
+            ContactMethodKind way = ContactMethodKind.named(contact.receiver()).orElse(null);
             if (way == null) {
                 List<String> allowed = USUAL.stream().map(Contact::receiver).toList();
                 entry.problem(
@@ -132,7 +132,8 @@ public final class PersonReader {
         String text = item instanceof YamlNode.Scalar one && one.text() != null ? one.text() : "";
         try {
             String name = Contact.parse(text, "").receiver();
-            return !way || WayKind.named(name.toLowerCase(Locale.ROOT)).isPresent();
+            return !way
+                    || ContactMethodKind.named(name.toLowerCase(Locale.ROOT)).isPresent();
         } catch (IllegalArgumentException invalid) {
             return false;
         }

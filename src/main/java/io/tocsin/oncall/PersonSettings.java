@@ -3,10 +3,10 @@ package io.tocsin.oncall;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.model.UnknownImpact;
-import io.tocsin.model.WayKind;
-import io.tocsin.model.WeekTime;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.StoredWays.Choice;
+import io.tocsin.platform.time.WeekTime;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -31,7 +31,7 @@ public record PersonSettings(
         List<Contact> contacts,
         QuietHours quietHours,
         ZoneId zone,
-        Set<WayKind> ways,
+        Set<ContactMethodKind> ways,
         Defaults defaults) {
     private static final Pattern E164 = Pattern.compile("\\+[1-9]\\d{6,14}");
 
@@ -52,7 +52,7 @@ public record PersonSettings(
 
         /** The lowest severity for a way or receiver that names none; null for any. */
         public Severity least(String receiver) {
-            return WayKind.of(receiver).orElse(null) == WayKind.CALL ? callsFor : null;
+            return ContactMethodKind.of(receiver).orElse(null) == ContactMethodKind.CALL ? callsFor : null;
         }
 
         /** A contact with the severity that applies to it. */

@@ -1,8 +1,8 @@
 package io.tocsin.oncall;
 
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings.QuietHours;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Comparator;
@@ -47,14 +47,16 @@ public record PersonWays(String name, PersonSettings configured, StoredWays stor
     public List<String> offered() {
         return Stream.concat(
                         configured.ways().stream().sorted().map(way -> way.receiver(name)),
-                        configured.contacts().stream().map(Contact::receiver).filter(one -> !WayKind.isWay(one)))
+                        configured.contacts().stream()
+                                .map(Contact::receiver)
+                                .filter(one -> !ContactMethodKind.isWay(one)))
                 .distinct()
                 .toList();
     }
 
     /** Why a way or receiver cannot reach the person; empty if nothing speaks against it. */
     public Optional<String> problem(String receiver) {
-        WayKind way = WayKind.of(receiver).orElse(null);
+        ContactMethodKind way = ContactMethodKind.of(receiver).orElse(null);
         if (!offered().contains(receiver)) {
             return Optional.of(way == null ? "is no longer a receiver of " + name : "is not set up on this server");
         }
@@ -93,7 +95,7 @@ public record PersonWays(String name, PersonSettings configured, StoredWays stor
     public Map<Contact, String> failing() {
         Map<Contact, String> failing = new LinkedHashMap<>();
         for (Contact contact : contacts()) {
-            WayKind way = WayKind.of(contact.receiver()).orElse(null);
+            ContactMethodKind way = ContactMethodKind.of(contact.receiver()).orElse(null);
             boolean reported =
                     way == null || stored.reports().containsKey(way) && (!way.needsNumber() || number() != null);
             if (reported && offered().contains(contact.receiver())) {

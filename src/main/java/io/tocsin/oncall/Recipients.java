@@ -3,10 +3,10 @@ package io.tocsin.oncall;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Route;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Takeover;
-import io.tocsin.model.TargetName;
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCallSettings.Contact;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.recipients.DerivedReceiverName;
+import io.tocsin.recipients.RotaOverride;
 import io.tocsin.silence.MatcherSet;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Resolves the names that rules route and escalate to: a receiver, else a rota, else a person, and the receivers that are
- * routed like that name. A receiver with a label in its target leads to the {@link TargetName} of an alert's value, so
+ * routed like that name. A receiver with a label in its target leads to the {@link DerivedReceiverName} of an alert's value, so
  * methods that return receivers take the alert; null asks about the configuration alone. Immutable, so any thread may use it.
  *
  * <p>A contact method that has reported a failure reaches no one, so a rota passes over a person who has no other. It is still tried
@@ -40,7 +40,7 @@ public final class Recipients {
 
     private final Set<String> receivers;
     private final OnCallSettings settings;
-    private final List<Takeover> takeovers;
+    private final List<RotaOverride> takeovers;
     private final TimeOff timeOff;
     private final Map<String, Schedule> schedules;
 
@@ -67,7 +67,7 @@ public final class Recipients {
      * @param receivers the names of the configured receivers
      * @param takeovers who is on call instead of the person whom the rota names
      */
-    public Recipients(Set<String> receivers, OnCallSettings settings, Collection<Takeover> takeovers) {
+    public Recipients(Set<String> receivers, OnCallSettings settings, Collection<RotaOverride> takeovers) {
         this(receivers, settings, takeovers, Map.of(), List.of());
     }
 
@@ -75,7 +75,7 @@ public final class Recipients {
     public Recipients(
             Set<String> receivers,
             OnCallSettings settings,
-            Collection<Takeover> takeovers,
+            Collection<RotaOverride> takeovers,
             Map<String, Map<Contact, String>> failing,
             List<Absence> absences) {
         this.timeOff = new TimeOff(settings.holidays(), absences);
@@ -88,7 +88,8 @@ public final class Recipients {
         this.personal = new HashMap<>();
         this.targetLabels = new HashMap<>();
 
-        receivers.forEach(name -> TargetName.of(name).ifPresent(one -> targetLabels.put(one.receiver(), one.label())));
+        receivers.forEach(
+                name -> DerivedReceiverName.of(name).ifPresent(one -> targetLabels.put(one.receiver(), one.label())));
         for (String receiver : settings.routedLike().keySet()) {
             Set<String> passed = new HashSet<>(Set.of(receiver));
             String name = settings.routedLike().get(receiver);
@@ -105,7 +106,7 @@ public final class Recipients {
                 .forEach(contact -> personal.computeIfAbsent(contact.receiver(), any -> new HashSet<>())
                         .add(person)));
         for (String name : receivers) {
-            TargetName.of(name)
+            DerivedReceiverName.of(name)
                     .map(one -> personal.get(one.receiver()))
                     .ifPresent(people -> personal.put(name, people));
         }
@@ -118,7 +119,7 @@ public final class Recipients {
             return List.of(receiver);
         }
         return alert.perLabelSet().stream()
-                .map(one -> new TargetName(receiver, label, MatcherSet.label(one, label)).toString())
+                .map(one -> new DerivedReceiverName(receiver, label, MatcherSet.label(one, label)).toString())
                 .map(derived -> receivers.contains(derived) ? derived : receiver)
                 .toList();
     }
@@ -134,7 +135,7 @@ public final class Recipients {
     }
 
     /** The overrides that the schedules follow. */
-    public List<Takeover> takeovers() {
+    public List<RotaOverride> takeovers() {
         return takeovers;
     }
 
@@ -377,13 +378,13 @@ public final class Recipients {
 
     /** Whether a receiver notifies a person who can be on call. */
     public boolean isPersonal(String receiver) {
-        return personal.containsKey(receiver) || WayKind.isWay(receiver);
+        return personal.containsKey(receiver) || ContactMethodKind.isWay(receiver);
     }
 
     /** The person whom a receiver notifies; empty for none, and if several people share it. */
     public Optional<String> personOf(String receiver) {
-        if (WayKind.isWay(receiver)) {
-            return Optional.of(WayKind.person(receiver));
+        if (ContactMethodKind.isWay(receiver)) {
+            return Optional.of(ContactMethodKind.person(receiver));
         }
         Set<String> people = personal.getOrDefault(receiver, Set.of());
         return people.size() == 1 ? people.stream().findAny() : Optional.empty();
@@ -520,7 +521,9 @@ public final class Recipients {
      */
     public PersonSettings.QuietHours quietHours(String receiver, boolean named) {
         DefaultRoute route = settings.defaultRoutes()
-                .get(TargetName.of(receiver).map(TargetName::receiver).orElse(receiver));
+                .get(DerivedReceiverName.of(receiver)
+                        .map(DerivedReceiverName::receiver)
+                        .orElse(receiver));
         if (route != null && route.quietHours() != null) {
             return route.quietHours();
         }
@@ -546,7 +549,7 @@ public final class Recipients {
     public Set<String> coveredBy(Collection<String> names, Instant until) {
         return takeovers.stream()
                 .filter(one -> names.contains(one.rota()) && !one.startsAt().isAfter(until))
-                .map(Takeover::person)
+                .map(RotaOverride::person)
                 .collect(Collectors.toSet());
     }
 

@@ -1,7 +1,7 @@
 package io.tocsin.oncall;
 
-import io.tocsin.model.Takeover;
 import io.tocsin.oncall.OnCallSettings.Rota;
+import io.tocsin.recipients.RotaOverride;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,7 +23,7 @@ public final class Schedule {
     private final Instant changedAt;
 
     /** The latest last. */
-    private final List<Takeover> takeovers;
+    private final List<RotaOverride> takeovers;
 
     private final TimeOff timeOff;
     private final Predicate<String> reachable;
@@ -41,12 +41,12 @@ public final class Schedule {
     private record Line(Shift shift, List<String> passedOver, List<String> next) {}
 
     /** For one rota without holidays and absences, of which all people can be reached. */
-    public Schedule(Rota rota, Collection<Takeover> takeovers) {
+    public Schedule(Rota rota, Collection<RotaOverride> takeovers) {
         this(rota, takeovers, TimeOff.NONE);
     }
 
     /** For one rota of which all people can be reached. */
-    public Schedule(Rota rota, Collection<Takeover> takeovers, TimeOff timeOff) {
+    public Schedule(Rota rota, Collection<RotaOverride> takeovers, TimeOff timeOff) {
         this(rota, takeovers, timeOff, person -> true);
     }
 
@@ -56,7 +56,7 @@ public final class Schedule {
      * @param takeovers those of any rota; others are left out
      * @param reachable whether a person has a receiver; others are passed over
      */
-    Schedule(Rota rota, Collection<Takeover> takeovers, TimeOff timeOff, Predicate<String> reachable) {
+    Schedule(Rota rota, Collection<RotaOverride> takeovers, TimeOff timeOff, Predicate<String> reachable) {
         this(rota, takeovers, timeOff, reachable, person -> false);
     }
 
@@ -67,7 +67,7 @@ public final class Schedule {
      */
     Schedule(
             Rota rota,
-            Collection<Takeover> takeovers,
+            Collection<RotaOverride> takeovers,
             TimeOff timeOff,
             Predicate<String> reachable,
             Predicate<String> failing) {
@@ -84,7 +84,7 @@ public final class Schedule {
         this.changedAt = former == null ? Instant.MIN : rota.former().until();
         this.takeovers = takeovers.stream()
                 .filter(one -> one.rota().equals(rota.name()))
-                .sorted(Comparator.comparing(Takeover::updatedAt).thenComparing(Takeover::id))
+                .sorted(Comparator.comparing(RotaOverride::updatedAt).thenComparing(RotaOverride::id))
                 .toList();
     }
 
@@ -161,7 +161,7 @@ public final class Schedule {
             Instant change = layer.nextChange(after);
             next = change.isBefore(next) ? change : next;
         }
-        for (Takeover one : takeovers) {
+        for (RotaOverride one : takeovers) {
             for (Instant change : List.of(one.startsAt(), one.endsAt())) {
                 next = change.isAfter(after) && change.isBefore(next) ? change : next;
             }

@@ -1,8 +1,8 @@
 package io.tocsin.oncall;
 
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings.QuietHours;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +16,8 @@ import java.util.Map;
  * @param reports the last word of their services about ways
  * @param failing by name, why a receiver of the person that is no way fails
  */
-public record StoredWays(Choice choice, String phone, Map<WayKind, Report> reports, Map<String, String> failing) {
+public record StoredWays(
+        Choice choice, String phone, Map<ContactMethodKind, Report> reports, Map<String, String> failing) {
     /** Of a person about whom nothing is stored. */
     public static final StoredWays NONE = new StoredWays(null, null, Map.of());
 
@@ -26,7 +27,7 @@ public record StoredWays(Choice choice, String phone, Map<WayKind, Report> repor
     }
 
     /** Of a person whose receivers do not fail. */
-    public StoredWays(Choice choice, String phone, Map<WayKind, Report> reports) {
+    public StoredWays(Choice choice, String phone, Map<ContactMethodKind, Report> reports) {
         this(choice, phone, reports, Map.of());
     }
 
@@ -57,8 +58,8 @@ public record StoredWays(Choice choice, String phone, Map<WayKind, Report> repor
     }
 
     /** The same with another report about a way; null for none. */
-    public StoredWays with(WayKind way, Report report) {
-        Map<WayKind, Report> all = new HashMap<>(reports);
+    public StoredWays with(ContactMethodKind way, Report report) {
+        Map<ContactMethodKind, Report> all = new HashMap<>(reports);
         all.compute(way, (any, before) -> report);
         return new StoredWays(choice, phone, all, failing);
     }

@@ -1,7 +1,7 @@
 /**
  * Knows the people and rotas, and finds the receivers behind the names that rules route and escalate to. These are pure
- * functions of the time, which may import only {@code model}, {@code silence}, {@link io.tocsin.platform.json} and
- * {@code platform.settings}.
+ * functions of the time, which may import only {@code model}, {@code recipients}, {@code platform.time} and
+ * {@code silence}, {@link io.tocsin.platform.json} and {@code platform.settings}.
  *
  * <h2>Where things are</h2>
  *

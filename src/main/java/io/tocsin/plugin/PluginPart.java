@@ -1,11 +1,11 @@
 package io.tocsin.plugin;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.platform.files.TemporaryFolders;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,6 +1,6 @@
 package io.tocsin.plugin;
 
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.platform.settings.ConfigSection;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;

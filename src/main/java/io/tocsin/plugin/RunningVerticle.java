@@ -1,7 +1,7 @@
 package io.tocsin.plugin;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package io.tocsin.plugin;
 
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
+import io.tocsin.platform.secret.Secret;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -2,8 +2,8 @@ package io.tocsin.plugin;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

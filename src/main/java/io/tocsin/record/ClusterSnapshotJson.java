@@ -4,17 +4,17 @@ import static com.fasterxml.jackson.annotation.JsonFormat.Shape.ARRAY;
 import static io.tocsin.record.SettingsCodec.map;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import io.tocsin.bus.LabelsJson;
-import io.tocsin.bus.LifeJson;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Change;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.platform.json.OrEmpty;
 import io.tocsin.platform.json.Required;
+import io.tocsin.sources.SeenSource;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.store.SourceLabelsJson;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -35,19 +35,19 @@ record ClusterSnapshotJson(
         List<SourceJson> sources,
         List<FiredJson> fired,
         @Required Map<String, String> texts) {
-    private static final LifeJson STORED = new LifeJson();
+    private static final StoredAlertJson STORED = new StoredAlertJson();
 
     /** The stored texts of an alert. */
     record AlertTexts(String alert, String tracking, String because) {
-        static AlertTexts of(Life life) {
+        static AlertTexts of(StoredAlert life) {
             return new AlertTexts(
                     Redaction.alertOrReasons(life, STORED.alert(life.alert())),
                     Redaction.tracking(life, STORED.tracking(life.tracking())),
                     Redaction.alertOrReasons(life, STORED.because(life.because())));
         }
 
-        Life life() {
-            return new Life(STORED.alert(alert), STORED.tracking(tracking), STORED.because(because));
+        StoredAlert life() {
+            return new StoredAlert(STORED.alert(alert), STORED.tracking(tracking), STORED.because(because));
         }
     }
 
@@ -71,11 +71,11 @@ record ClusterSnapshotJson(
                     one.silent(),
                     one.ttlMillis(),
                     one.transientNodesId(),
-                    LabelsJson.write(one.labels()));
+                    SourceLabelsJson.write(one.labels()));
         }
 
         SeenSource source() {
-            return new SeenSource(node, check, lastSeen, silent, ttlMs, transience, LabelsJson.read(labels));
+            return new SeenSource(node, check, lastSeen, silent, ttlMs, transience, SourceLabelsJson.read(labels));
         }
     }
 

@@ -6,10 +6,10 @@ import static io.tocsin.record.SettingsCodec.map;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.tocsin.bus.LifeJson;
 import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.model.Reading;
 import io.tocsin.platform.json.Required;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ record DetailJson(
         Boolean expiry,
         List<TimesJson> sources,
         List<String> alerts) {
-    private static final LifeJson STORED = new LifeJson();
+    private static final StoredAlertJson STORED = new StoredAlertJson();
 
     @JsonFormat(shape = ARRAY)
     record TimesJson(

@@ -2,9 +2,9 @@ package io.tocsin.record;
 
 import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Footprint;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
+import io.tocsin.sources.HeapEstimate;
 import io.tocsin.store.ClusterSnapshot;
 import java.time.Instant;
 import java.util.List;
@@ -101,9 +101,9 @@ public sealed interface RecordingEntry {
         public int weight() {
             long excess = 0;
             for (Telemetry one : batch) {
-                excess += Footprint.excess(one);
+                excess += HeapEstimate.excess(one);
             }
-            return (int) (1 + batch.size() + excess / Footprint.SERIES);
+            return (int) (1 + batch.size() + excess / HeapEstimate.SERIES);
         }
     }
 

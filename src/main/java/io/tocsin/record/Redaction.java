@@ -2,8 +2,8 @@ package io.tocsin.record;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.HealthCheck;
-import io.tocsin.model.Life;
 import io.tocsin.model.Telemetry;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -49,7 +49,7 @@ final class Redaction {
     }
 
     /** The JSON of the alert of a life, or of its reasons. */
-    static String alertOrReasons(Life life, String json) {
+    static String alertOrReasons(StoredAlert life, String json) {
         boolean quotes = quotesFailure(life.alert())
                 || life.because().stream()
                         .flatMap(because -> because.facts().stream())
@@ -59,7 +59,7 @@ final class Redaction {
     }
 
     /** The JSON of the tracking of a life. */
-    static String tracking(Life life, String json) {
+    static String tracking(StoredAlert life, String json) {
         return life.tracking().recovery().attempts().isEmpty() ? json : without(Set.of("detail"), json);
     }
 

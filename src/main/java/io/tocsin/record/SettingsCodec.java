@@ -3,9 +3,7 @@ package io.tocsin.record;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Silence;
-import io.tocsin.model.Takeover;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonWays;
@@ -14,7 +12,9 @@ import io.tocsin.oncall.service.OnCallJson;
 import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.platform.json.OrEmpty;
 import io.tocsin.platform.json.Required;
+import io.tocsin.recipients.RotaOverride;
 import io.tocsin.silence.MaintenanceSettings;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -188,7 +188,7 @@ final class SettingsCodec {
     private record RecipientsJson(
             Set<String> receivers,
             OnCallJson oncall,
-            List<Takeover> overrides,
+            List<RotaOverride> overrides,
             @OrEmpty List<Absence> absences,
             Map<String, FailingJson> failing) {
         static RecipientsJson of(Recipients recipients) {

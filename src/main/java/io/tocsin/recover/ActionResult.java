@@ -1,7 +1,7 @@
 package io.tocsin.recover;
 
-import io.tocsin.model.RecoveryLog.Outcome;
 import io.tocsin.model.Text;
+import io.tocsin.tracking.RecoveryLog.Outcome;
 import java.util.List;
 import java.util.stream.Collectors;
 

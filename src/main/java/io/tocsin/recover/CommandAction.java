@@ -1,8 +1,8 @@
 package io.tocsin.recover;
 
-import io.tocsin.model.RecoveryLog.Outcome;
 import io.tocsin.model.Text;
 import io.tocsin.platform.execute.CommandRun;
+import io.tocsin.tracking.RecoveryLog.Outcome;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.tocsin.recover;
 
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.tocsin.recover;
 
-import io.tocsin.bus.ProductVersion;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.HttpTarget;
 import io.tocsin.connect.SecretFilter;
 import io.tocsin.connect.UnreadHeadersException;
-import io.tocsin.model.RecoveryLog.Outcome;
 import io.tocsin.model.Text;
+import io.tocsin.platform.process.ProductVersion;
+import io.tocsin.tracking.RecoveryLog.Outcome;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

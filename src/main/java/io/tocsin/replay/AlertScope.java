@@ -3,15 +3,10 @@ package io.tocsin.replay;
 import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.evaluate.StateBlocks;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Because;
-import io.tocsin.model.CountedSeries;
-import io.tocsin.model.CounterRate;
 import io.tocsin.model.DebugTrace;
 import io.tocsin.model.HealthCheck;
-import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Reading;
-import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Telemetry;
@@ -21,7 +16,12 @@ import io.tocsin.model.Total;
 import io.tocsin.model.Trend;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingHeader;
+import io.tocsin.sources.CounterRate;
+import io.tocsin.sources.SeriesEnd;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.CountedSeries;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -48,10 +48,10 @@ final class AlertScope {
     private final Set<String> kinds = new HashSet<>();
     private boolean wholeCluster;
 
-    AlertScope(Life life) {
+    AlertScope(StoredAlert life) {
         this.alert = life.alert();
         nodes.add(alert.node());
-        for (Because because : life.because()) {
+        for (StoredFinding because : life.because()) {
             because.facts().forEach(this::add);
             List<CountedSeries.Family> families =
                     because.counted() == null ? List.of() : because.counted().families();
@@ -174,7 +174,7 @@ final class AlertScope {
                 all.readings().stream().filter(this::includes).toList());
     }
 
-    private List<Life> own(Stream<Life> lives) {
+    private List<StoredAlert> own(Stream<StoredAlert> lives) {
         return lives.filter(life -> isOwn(life.alert())).toList();
     }
 

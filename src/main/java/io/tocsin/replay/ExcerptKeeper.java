@@ -1,20 +1,20 @@
 package io.tocsin.replay;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.platform.files.FileErrors;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.record.Excerpt;
 import io.tocsin.record.KeptExcerpts;
 import io.tocsin.record.RecordingFolder;
 import io.tocsin.store.History;
 import io.tocsin.store.Store;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -154,7 +154,7 @@ final class ExcerptKeeper {
 
     /** Returns whether nothing is left to do. */
     private boolean keep(String id, Instant until, BooleanSupplier stopping) throws IOException {
-        Life life = store.history().life(id).orElse(null);
+        StoredAlert life = store.history().life(id).orElse(null);
         if (life == null) {
             return true;
         }
@@ -181,7 +181,8 @@ final class ExcerptKeeper {
     }
 
     /** What this member has kept and recorded of an alert. Blocks. */
-    static Excerpt behind(LocalRecording recording, Life life, Instant from, Instant to, BooleanSupplier timeIsUp)
+    static Excerpt behind(
+            LocalRecording recording, StoredAlert life, Instant from, Instant to, BooleanSupplier timeIsUp)
             throws IOException {
         Alert alert = life.alert();
         Excerpt kept = recording.kept().read(alert.id(), alert.cluster(), from, to);

@@ -1,9 +1,9 @@
 package io.tocsin.replay;
 
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeParser;
-import io.tocsin.model.TimeText;
-import io.tocsin.model.ZonedFormat;
+import io.tocsin.platform.time.TimeParser;
+import io.tocsin.platform.time.TimeText;
+import io.tocsin.platform.time.ZonedFormat;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

@@ -1,9 +1,6 @@
 package io.tocsin.replay;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.registry.Step;
@@ -12,6 +9,9 @@ import io.tocsin.monitor.simulate.PlannedNotifications;
 import io.tocsin.oncall.TimeZones;
 import io.tocsin.record.RecordedSettings;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

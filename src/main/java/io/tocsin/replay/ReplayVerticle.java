@@ -5,7 +5,6 @@ import io.tocsin.bus.Address;
 import io.tocsin.bus.Failure;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.membership.Ownership;
-import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.port.MonitorPorts;
 import io.tocsin.monitor.port.Query;
@@ -16,6 +15,7 @@ import io.tocsin.platform.process.HeapNearlyFull;
 import io.tocsin.record.Excerpt;
 import io.tocsin.record.ReadingSelection;
 import io.tocsin.store.Store;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
@@ -291,7 +291,7 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
         return unanswered.isEmpty() ? excerpt : excerpt.withHint(mayBeOn(unanswered));
     }
 
-    private Life stored(String alertId) {
+    private StoredAlert stored(String alertId) {
         return member.store
                 .history()
                 .life(alertId)

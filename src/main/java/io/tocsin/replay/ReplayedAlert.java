@@ -2,15 +2,15 @@ package io.tocsin.replay;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.GroupLink;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.simulate.Delivery;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.Transition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ public final class ReplayedAlert {
     private final List<Notification> notifications = new ArrayList<>();
     private final List<Delivery> accepted = new ArrayList<>();
     private final List<Notification> suppressed = new ArrayList<>();
-    private final Map<String, Because> reasons = new LinkedHashMap<>();
+    private final Map<String, StoredFinding> reasons = new LinkedHashMap<>();
     private Alert last;
     private Severity worst;
 
@@ -50,12 +50,12 @@ public final class ReplayedAlert {
         changes.add(new Change(transition, alert.severity(), alert.level()));
     }
 
-    void add(Because reason) {
+    void add(StoredFinding reason) {
         reasons.putIfAbsent(reason.rule().name(), reason);
     }
 
     /** The first reason that each of its rules gave. */
-    public List<Because> reasons() {
+    public List<StoredFinding> reasons() {
         return List.copyOf(reasons.values());
     }
 

@@ -1,6 +1,6 @@
 package io.tocsin.report;
 
-import io.tocsin.model.WayKind;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.kept.SentMessage;
 import java.time.DayOfWeek;
 import java.time.ZoneId;
@@ -42,6 +42,8 @@ record Page(SentMessage message, ZoneId zone) {
 
     /** {@code push}, {@code sms} or {@code call}, or else the name of the receiver. */
     String method() {
-        return WayKind.of(message.receiver()).map(WayKind::wire).orElse(message.receiver());
+        return ContactMethodKind.of(message.receiver())
+                .map(ContactMethodKind::wire)
+                .orElse(message.receiver());
     }
 }

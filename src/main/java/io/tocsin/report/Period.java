@@ -1,7 +1,7 @@
 package io.tocsin.report;
 
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeParser;
+import io.tocsin.platform.time.TimeParser;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package io.tocsin.report;
 
 import io.tocsin.model.Limit;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Wire;
 import io.tocsin.store.AlertStatistics;
 import io.tocsin.store.AlertSummary;
 import io.tocsin.store.History;
 import io.tocsin.store.MessageLog;
 import io.tocsin.store.kept.SentMessage;
+import io.tocsin.tracking.NotificationState;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.time.Instant;

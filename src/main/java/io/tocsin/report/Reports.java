@@ -1,18 +1,18 @@
 package io.tocsin.report;
 
 import io.tocsin.model.ExternalAlert;
-import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
-import io.tocsin.model.TimeText;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.platform.time.TimeText;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.store.AlertSummary;
 import io.tocsin.store.DutyLog;
 import io.tocsin.store.Store;
 import io.tocsin.store.kept.Note;
 import io.tocsin.store.kept.SentMessage;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -286,7 +286,7 @@ public final class Reports {
     }
 
     /** Whether the alert arrived as an alert, so that no threshold of Tocsin's rules has decided on it. */
-    private static boolean isForeign(Life life) {
+    private static boolean isForeign(StoredAlert life) {
         return life.because().stream()
                 .flatMap(because -> because.facts().stream())
                 .anyMatch(ExternalAlert.class::isInstance);

@@ -1,10 +1,10 @@
 package io.tocsin.report;
 
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Episode;
 import io.tocsin.model.Severity;
 import io.tocsin.store.AlertSummary;
 import io.tocsin.store.kept.Note;
+import io.tocsin.tracking.Episode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,7 +3,6 @@ package io.tocsin.report;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.oncall.service.PlainText;
 import io.tocsin.oncall.service.TestMessages;
@@ -11,6 +10,7 @@ import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.platform.json.Required;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.Future;

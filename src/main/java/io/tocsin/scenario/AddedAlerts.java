@@ -3,8 +3,8 @@ package io.tocsin.scenario;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Because;
 import io.tocsin.model.Change;
+import io.tocsin.tracking.StoredFinding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ final class AddedAlerts {
      *
      * @param because the findings behind the alert
      */
-    boolean isAdded(Alert alert, List<Because> because) {
+    boolean isAdded(Alert alert, List<StoredFinding> because) {
         // a case about a process that restarts in a loop need not list each restart
         if (Change.isRoutedOnlyByType(alert)) {
             return !names(scenario, alert.alertType());

@@ -1,9 +1,9 @@
 package io.tocsin.scenario;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.evaluate.parse.RuleFolder;
-import io.tocsin.model.RuleInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

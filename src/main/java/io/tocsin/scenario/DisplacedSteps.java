@@ -1,5 +1,6 @@
 package io.tocsin.scenario;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.evaluate.parse.RuleProblem;
@@ -8,7 +9,6 @@ import io.tocsin.evaluate.stuck.WorkTracker;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Escalation;
 import io.tocsin.model.Finding;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.ClusterMonitor;

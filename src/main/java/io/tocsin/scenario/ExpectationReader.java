@@ -1,12 +1,12 @@
 package io.tocsin.scenario;
 
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.model.Wire;
 import io.tocsin.platform.settings.YamlNode;
+import io.tocsin.tracking.ChangeKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,16 +1,16 @@
 package io.tocsin.scenario;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
 import io.tocsin.model.Reading;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.Transition;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ final class FailureExplanation {
         observed.alerts().stream()
                 .filter(alert -> alert.id().equals(alertId) && alert.state() == AlertState.PENDING)
                 .forEach(alert -> why.add("it is pending" + endOfHold(alert)));
-        for (Because because : observed.because(alertId)) {
+        for (StoredFinding because : observed.because(alertId)) {
             why.add("rule \"" + because.rule().name() + "\" (" + because.rule().place() + ") reports "
                     + because.severity().wire() + ": " + because.message());
             because.facts().stream()

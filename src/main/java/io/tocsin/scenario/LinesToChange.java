@@ -1,7 +1,7 @@
 package io.tocsin.scenario;
 
-import io.tocsin.model.FileText;
 import io.tocsin.model.Text;
+import io.tocsin.platform.files.FileText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,19 +3,19 @@ package io.tocsin.scenario;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.GroupLink;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.monitor.simulate.Delivery;
 import io.tocsin.monitor.simulate.PlannedNotifications;
 import io.tocsin.monitor.simulate.SimulatedOutbox;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.Transition;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -53,7 +53,7 @@ final class ObservedChanges {
     private final Map<String, Alert> alerts = new LinkedHashMap<>();
     private final Map<String, Alert> lapsed = new LinkedHashMap<>();
     private final Map<String, Transition> lastStateChange = new HashMap<>();
-    private final Map<String, List<Because>> because = new HashMap<>();
+    private final Map<String, List<StoredFinding>> because = new HashMap<>();
     private final Map<String, String> escalatingRule = new HashMap<>();
     // in the whole case, as type and subject
     private final Set<String> critical = new TreeSet<>();
@@ -62,7 +62,7 @@ final class ObservedChanges {
     private final Instant begin;
     private final Timeline timeline;
     private final FiringPeriods firing;
-    private final BiPredicate<Alert, List<Because>> ignores;
+    private final BiPredicate<Alert, List<StoredFinding>> ignores;
     private final Map<String, Boolean> ignored = new HashMap<>();
     private final SimulatedOutbox outbox = new SimulatedOutbox(this::addDelivered);
 
@@ -71,7 +71,7 @@ final class ObservedChanges {
      *
      * @param ignores whether the case ignores an alert with these findings, and all that is sent about it
      */
-    ObservedChanges(Instant begin, BiPredicate<Alert, List<Because>> ignores) {
+    ObservedChanges(Instant begin, BiPredicate<Alert, List<StoredFinding>> ignores) {
         this.ignores = ignores;
         this.begin = begin;
         this.timeline = new Timeline(begin);
@@ -286,7 +286,7 @@ final class ObservedChanges {
     }
 
     /** The findings that an alert was based on at its last change. */
-    List<Because> because(String alertId) {
+    List<StoredFinding> because(String alertId) {
         return because.getOrDefault(alertId, List.of());
     }
 

@@ -1,11 +1,11 @@
 package io.tocsin.scenario;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.evaluate.tables.LimitGroup;
-import io.tocsin.model.RuleInfo;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.tocsin.scenario;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Head;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Severity;
 import java.util.List;
 import java.util.Objects;

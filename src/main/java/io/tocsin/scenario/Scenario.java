@@ -1,7 +1,7 @@
 package io.tocsin.scenario;
 
 import io.tocsin.evaluate.tables.RouteFiles;
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.oncall.OnCallSettings;

@@ -5,9 +5,6 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.Reading;
-import io.tocsin.model.RecoveryLog;
-import io.tocsin.model.Silence;
-import io.tocsin.model.Takeover;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.ClusterMonitor;
@@ -20,8 +17,11 @@ import io.tocsin.monitor.responses.CommandResult;
 import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.recipients.RotaOverride;
 import io.tocsin.silence.MaintenanceSettings;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.RecoveryLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ final class ScenarioSimulator implements AutoCloseable {
     private final List<MaintenanceSettings> maintenance;
     private final Set<String> actions;
     private final List<Silence> silences = new ArrayList<>();
-    private final List<Takeover> takeovers = new ArrayList<>();
+    private final List<RotaOverride> takeovers = new ArrayList<>();
     private final List<Absence> absences = new ArrayList<>();
     private SimulatedScraper scraper = new SimulatedScraper();
     private final Scenario.Start start;
@@ -215,7 +215,7 @@ final class ScenarioSimulator implements AutoCloseable {
     void takeOver(Scenario.TakeOver shift) {
         String id = "takeover " + (takeovers.size() + 1);
         takeovers.add(
-                new Takeover(id, shift.rota(), shift.person(), now, now.plus(shift.lasts()), shift.person(), now));
+                new RotaOverride(id, shift.rota(), shift.person(), now, now.plus(shift.lasts()), shift.person(), now));
         useRecipients();
     }
 

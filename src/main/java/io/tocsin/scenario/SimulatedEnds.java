@@ -2,12 +2,12 @@ package io.tocsin.scenario;
 
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
-import io.tocsin.model.ScrapeHealth;
-import io.tocsin.model.ScrapeSign;
-import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.Telemetry;
 import io.tocsin.scenario.SeriesNotation.Kind;
 import io.tocsin.scenario.SeriesNotation.Sample;
+import io.tocsin.sources.ScrapeHealth;
+import io.tocsin.sources.ScrapeHealthMetric;
+import io.tocsin.sources.SeriesEnd;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,11 +65,11 @@ final class SimulatedEnds {
             missingFrom.putIfAbsent(series, interval);
             health(metric);
         }
-        ScrapeSign.Kind sign = ScrapeSign.builtIn(metric.name());
+        ScrapeHealthMetric.Kind sign = ScrapeHealthMetric.builtIn(metric.name());
         if (sign != null && sample.kind() != Kind.GAP) {
             health(metric)
                     .take(
-                            new ScrapeSign(sign, metric.name(), metric.labels()),
+                            new ScrapeHealthMetric(sign, metric.name(), metric.labels()),
                             Target.of(metric).labels,
                             sample.value(),
                             interval,

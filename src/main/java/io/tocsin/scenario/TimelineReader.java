@@ -1,8 +1,8 @@
 package io.tocsin.scenario;
 
 import io.tocsin.evaluate.tables.RouteFiles;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Ack;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.port.Command;

@@ -1,6 +1,5 @@
 package io.tocsin.serve;
 
-import io.tocsin.bus.CommandKeys;
 import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

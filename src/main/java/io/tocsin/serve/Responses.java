@@ -1,11 +1,10 @@
 package io.tocsin.serve;
 
-import io.tocsin.bus.CommandKeys;
 import io.tocsin.bus.Failure;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.platform.call.UnavailableException;
 import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

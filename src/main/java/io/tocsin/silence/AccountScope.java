@@ -1,7 +1,7 @@
 package io.tocsin.silence;
 
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Text;
 import java.util.Collection;

@@ -1,11 +1,11 @@
 package io.tocsin.silence;
 
-import io.tocsin.model.WeekTime;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.SettingProblem;
 import io.tocsin.platform.settings.YamlNode;
+import io.tocsin.platform.time.WeekTime;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalTime;

@@ -1,6 +1,6 @@
 package io.tocsin.silence;
 
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.tocsin.silence;
 
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.BoundedRegex;
 import io.tocsin.model.Head;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Rules;
 import io.tocsin.model.SentLabels;

@@ -1,12 +1,11 @@
 package io.tocsin.silence;
 
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Finding;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.PageAlert;
 import io.tocsin.model.SentLabels;
-import io.tocsin.model.Silence;
 import io.tocsin.model.Suppression;
 import io.tocsin.silence.SilenceLayers.Compiled;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.tocsin.silence;
 
-import io.tocsin.model.Silence;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 /**
  * Decides which silence or maintenance window matches an alert at an instant. This package has no clock and no I/O, and
- * may import only {@code model} and {@code platform.settings}.
+ * may import only {@code model}, {@code labels}, {@code platform.time} and {@code platform.settings}.
  *
  * <h2>Where things are</h2>
  *

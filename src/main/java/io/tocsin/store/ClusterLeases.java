@@ -2,16 +2,15 @@ package io.tocsin.store;
 
 import static io.tocsin.store.LeaseClaims.Kind.CLUSTER;
 
-import io.tocsin.bus.LabelsJson;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Change;
-import io.tocsin.model.Episode;
-import io.tocsin.model.Life;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
+import io.tocsin.sources.SeenSource;
 import io.tocsin.store.Rows.StoredLife;
+import io.tocsin.tracking.Episode;
+import io.tocsin.tracking.StoredAlert;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -162,14 +161,16 @@ final class ClusterLeases {
         Map<Integer, byte[]> state = SeriesStates.read(c, cluster);
         List<ReadingRows.Row> readings = ReadingRows.read(c, cluster);
         return () -> {
-            List<Life> openLives =
-                    open.stream().map(rows::life).sorted(Life.OLDEST_FIRST).toList();
+            List<StoredAlert> openLives = open.stream()
+                    .map(rows::life)
+                    .sorted(StoredAlert.OLDEST_FIRST)
+                    .toList();
             openLives.stream()
-                    .map(Life::alert)
+                    .map(StoredAlert::alert)
                     .filter(alert -> alert.firedAt() != null)
                     .map(Alert::key)
                     .forEach(lastToEnd::remove);
-            List<Life> endedLast = lastToEnd.values().stream()
+            List<StoredAlert> endedLast = lastToEnd.values().stream()
                     .map(Ended::stored)
                     .map(rows::life)
                     .toList();
@@ -184,7 +185,7 @@ final class ClusterLeases {
                     lifeFloor,
                     unreported.stream()
                             .map(rows::life)
-                            .sorted(Life.OLDEST_FIRST)
+                            .sorted(StoredAlert.OLDEST_FIRST)
                             .toList(),
                     state,
                     interrupted(endedLast),
@@ -212,9 +213,10 @@ final class ClusterLeases {
     }
 
     /** The changes among some resolved alerts, the oldest first. */
-    private List<Change> changes(List<StoredLife> maybeChanges, List<Life> endedLast) {
+    private List<Change> changes(List<StoredLife> maybeChanges, List<StoredAlert> endedLast) {
         // one that an exception has made a warning is found among the alerts that are unpacked anyway
-        Stream<Life> raised = endedLast.stream().filter(life -> life.alert().severity() != Severity.INFO);
+        Stream<StoredAlert> raised =
+                endedLast.stream().filter(life -> life.alert().severity() != Severity.INFO);
         return Stream.concat(maybeChanges.stream().map(rows::life), raised)
                 .map(life -> Change.of(life.alert()))
                 .filter(Objects::nonNull)
@@ -224,12 +226,12 @@ final class ClusterLeases {
     }
 
     /** Those of the last alerts of their keys that a return may continue, that have left a silence, or that are about an outage. */
-    private static List<Life> interrupted(List<Life> endedLast) {
+    private static List<StoredAlert> interrupted(List<StoredAlert> endedLast) {
         return endedLast.stream()
                 .filter(life -> life.mayBeContinued()
                         || life.hasEndedUnderAResponse()
                         || io.tocsin.model.Outage.isAbout(life.alert()))
-                .sorted(Life.OLDEST_FIRST)
+                .sorted(StoredAlert.OLDEST_FIRST)
                 .toList();
     }
 
@@ -246,7 +248,7 @@ final class ClusterLeases {
                 flags % 2 == 1,
                 row.getLong(5),
                 flags / 2,
-                LabelsJson.read(row.getString(6)));
+                SourceLabelsJson.read(row.getString(6)));
     }
 
     /** {@link ClusterSnapshot#RECENT} before the newest end of an alert. */

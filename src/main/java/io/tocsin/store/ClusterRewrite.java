@@ -1,8 +1,8 @@
 package io.tocsin.store;
 
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
+import io.tocsin.tracking.StoredAlert;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -36,14 +36,14 @@ final class ClusterRewrite {
     private final Rows rows = new Rows();
     private final String cluster;
     private final ClusterSnapshot held;
-    private final Function<Life, Transaction> end;
+    private final Function<StoredAlert, Transaction> end;
     private final Function<Transaction, List<byte[]>> packer;
     private final Instant now;
 
     ClusterRewrite(
             String cluster,
             ClusterSnapshot held,
-            Function<Life, Transaction> end,
+            Function<StoredAlert, Transaction> end,
             Function<Transaction, List<byte[]>> packer,
             Instant now) {
         this.cluster = cluster;
@@ -103,7 +103,7 @@ final class ClusterRewrite {
             String id = alert.getKey();
             if (!present.containsKey(id)) {
                 StatementBatch.update(connection, CANCEL, "the alert has ended", MicrosColumn.of(now), id);
-                Life life = rows.life(StatementBatch.first(connection, ONE, Rows.StoredLife::new, id)
+                StoredAlert life = rows.life(StatementBatch.first(connection, ONE, Rows.StoredLife::new, id)
                         .orElseThrow());
                 write(connection, end.apply(life));
             } else if (present.get(id) == AlertState.ACKNOWLEDGED && alert.getValue() == AlertState.FIRING) {

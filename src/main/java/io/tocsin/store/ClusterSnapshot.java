@@ -2,10 +2,10 @@ package io.tocsin.store;
 
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Change;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
+import io.tocsin.sources.SeenSource;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,23 +24,23 @@ import java.util.Map;
  * @param lifeFloor the most lives that any other key has had; its next life gets the number after this one
  * @param unreported alerts that ended during a maintenance and wait for the report about it
  * @param state the trends, windows and totals, as blocks of bytes by number; nobody may change the bytes
- * @param interrupted resolved alerts that a return {@linkplain Life#mayBeContinued() may continue}, and those of the latest
- *     {@link #MAX_OUTAGES} outages and of the places that {@linkplain Life#hasEndedUnderAResponse() have ended under a silence}. Of several with one key, the latest counts
+ * @param interrupted resolved alerts that a return {@linkplain StoredAlert#mayBeContinued() may continue}, and those of the latest
+ *     {@link #MAX_OUTAGES} outages and of the places that {@linkplain StoredAlert#hasEndedUnderAResponse() have ended under a silence}. Of several with one key, the latest counts
  * @param changes the changes of nodes whose alerts ended at most {@link #RECENT} before the newest end; may have open ones too
  * @param readings the newest reading of each series that outlasts a restart by its long time to live; some may be too old by now
  */
 public record ClusterSnapshot(
         long epoch,
-        List<Life> open,
+        List<StoredAlert> open,
         Map<AlertKey, Long> lives,
         List<SeenSource> sources,
         List<Fired> fired,
-        List<Life> muted,
-        List<Life> recovered,
+        List<StoredAlert> muted,
+        List<StoredAlert> recovered,
         long lifeFloor,
-        List<Life> unreported,
+        List<StoredAlert> unreported,
         Map<Integer, byte[]> state,
-        List<Life> interrupted,
+        List<StoredAlert> interrupted,
         List<Change> changes,
         List<Reading> readings) {
     /** How far before the newest end {@link #fired} and {@link #recovered} go back. */
@@ -66,14 +66,14 @@ public record ClusterSnapshot(
     /** Without trends, windows and totals. */
     public ClusterSnapshot(
             long epoch,
-            List<Life> open,
+            List<StoredAlert> open,
             Map<AlertKey, Long> lives,
             List<SeenSource> sources,
             List<Fired> fired,
-            List<Life> muted,
-            List<Life> recovered,
+            List<StoredAlert> muted,
+            List<StoredAlert> recovered,
             long lifeFloor,
-            List<Life> unreported) {
+            List<StoredAlert> unreported) {
         this(
                 epoch,
                 open,
@@ -109,7 +109,7 @@ public record ClusterSnapshot(
     }
 
     /** The same with other interrupted escalations. */
-    public ClusterSnapshot withInterrupted(List<Life> others) {
+    public ClusterSnapshot withInterrupted(List<StoredAlert> others) {
         return new ClusterSnapshot(
                 epoch,
                 open,
@@ -163,7 +163,7 @@ public record ClusterSnapshot(
     }
 
     /** Of a cluster of which nothing is known but some open alerts. */
-    public static ClusterSnapshot of(long epoch, List<Life> open) {
+    public static ClusterSnapshot of(long epoch, List<StoredAlert> open) {
         return new ClusterSnapshot(epoch, open, Map.of(), List.of(), List.of(), List.of(), List.of(), 0, List.of());
     }
 

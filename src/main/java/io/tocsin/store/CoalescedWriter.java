@@ -1,22 +1,21 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LabelsJson;
-import io.tocsin.bus.LifeJson;
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Because;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.TeamAcks;
-import io.tocsin.model.Transition;
+import io.tocsin.sources.SeenSource;
 import io.tocsin.store.kept.Diagnostics;
 import io.tocsin.store.outbox.DeliveryPlan;
 import io.tocsin.store.outbox.DeliveryPriority;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -85,7 +84,7 @@ final class CoalescedWriter {
             INSERT INTO diagnostic (cluster, epoch, seq, type, at, document, node, alert_id)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (cluster, epoch, seq) DO NOTHING""";
 
-    private final LifeJson json = new LifeJson();
+    private final StoredAlertJson json = new StoredAlertJson();
     private final PackedLife packed = new PackedLife();
 
     void write(Connection connection, CoalescedWrites writes) throws SQLException {
@@ -152,7 +151,7 @@ final class CoalescedWriter {
         }
     }
 
-    private static void alert(StatementBatch batch, Life life, byte[] bytes) throws SQLException {
+    private static void alert(StatementBatch batch, StoredAlert life, byte[] bytes) throws SQLException {
         Alert alert = life.alert();
         Ack ack = alert.teamAcks().given().stream()
                 .map(TeamAcks.Given::ack)
@@ -197,9 +196,9 @@ final class CoalescedWriter {
     }
 
     /** The column {@code other_rules}. */
-    static String otherRules(Life life) {
+    static String otherRules(StoredAlert life) {
         return NameColumn.joined(life.because().stream()
-                .map(Because::ruleHash)
+                .map(StoredFinding::ruleHash)
                 .filter(hash -> hash != null && !hash.equals(life.alert().ruleHash()))
                 .distinct()
                 .toList());
@@ -321,7 +320,7 @@ final class CoalescedWriter {
                             // a former version takes all but 1 for a source that is not silent, until it is
                             (s.silent() ? 1 : 0) + 2 * s.transientNodesId(),
                             s.ttlMillis(),
-                            LabelsJson.write(s.labels()));
+                            SourceLabelsJson.write(s.labels()));
                 }
             }
             upsert.execute();

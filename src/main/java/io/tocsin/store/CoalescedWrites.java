@@ -3,12 +3,12 @@ package io.tocsin.store;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Reading;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Telemetry;
-import io.tocsin.model.Transition;
+import io.tocsin.sources.SeenSource;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -121,7 +121,7 @@ final class CoalescedWrites {
     /** The writes to one alert: it is deleted if it was discarded, then written if it has a life. */
     static final class AlertRow {
         boolean discarded;
-        Life life;
+        StoredAlert life;
         /** The life, packed; null if that is left to the write thread. */
         byte[] packed;
 

@@ -1,8 +1,8 @@
 package io.tocsin.store;
 
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.store.outbox.Outcome;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;

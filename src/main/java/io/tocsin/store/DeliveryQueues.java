@@ -1,9 +1,9 @@
 package io.tocsin.store;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.store.outbox.DeliveryQueue;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.tocsin.store;
 
-import io.tocsin.model.Life;
+import io.tocsin.tracking.StoredAlert;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -61,13 +61,13 @@ final class EarlierAlertPacker {
     }
 
     /** An alert as it was read, and what replaces that. */
-    private record Packed(Rows.StoredLife text, Life life, byte[] bytes) {}
+    private record Packed(Rows.StoredLife text, StoredAlert life, byte[] bytes) {}
 
     private List<Packed> packed(List<Rows.StoredLife> texts) {
         List<Packed> all = new ArrayList<>();
         for (Rows.StoredLife text : texts) {
             try {
-                Life life = rows.life(text);
+                StoredAlert life = rows.life(text);
                 all.add(new Packed(text, life, packed.pack(life)));
             } catch (StoreException unreadable) {
                 LOG.warn("left as it is: {}", unreadable.getMessage());

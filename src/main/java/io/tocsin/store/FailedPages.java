@@ -1,8 +1,8 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LifeJson;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Notification.Attempt;
+import io.tocsin.tracking.Notification.Attempt;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -44,7 +44,7 @@ final class FailedPages {
 
     private static final String ALERT = "SELECT " + Rows.ALERT + " FROM alert WHERE id = ?";
 
-    private final LifeJson json = new LifeJson();
+    private final StoredAlertJson json = new StoredAlertJson();
     private final Rows rows;
 
     private record Untaken(String alertId, long firedAtMicros) {}

@@ -1,6 +1,6 @@
 package io.tocsin.store;
 
-import io.tocsin.model.Notification;
+import io.tocsin.tracking.Notification;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

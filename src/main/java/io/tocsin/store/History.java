@@ -1,13 +1,13 @@
 package io.tocsin.store;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Transition;
 import io.tocsin.store.kept.Diagnostics;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -31,11 +31,11 @@ public interface History {
     Long count(Query query);
 
     /** An alert with its tracking data and reasons. */
-    Optional<Life> life(String alertId);
+    Optional<StoredAlert> life(String alertId);
 
-    /** The latest alert of the {@link io.tocsin.model.Episode} that an alert belongs to, which may be that alert itself. */
-    default Optional<Life> latestReturn(String alertId) {
-        Optional<Life> named = life(alertId);
+    /** The latest alert of the {@link io.tocsin.tracking.Episode} that an alert belongs to, which may be that alert itself. */
+    default Optional<StoredAlert> latestReturn(String alertId) {
+        Optional<StoredAlert> named = life(alertId);
         if (named.isEmpty()
                 || named.get().alert().open()
                 || named.get().tracking().episode() == null) {
@@ -51,10 +51,10 @@ public interface History {
     }
 
     /** At most a number of the open alerts for which one pages, in any order. While the store is unavailable, some may be missing. */
-    List<Life> followers(Alert leader, int limit);
+    List<StoredAlert> followers(Alert leader, int limit);
 
     /** The alerts of a monitored cluster that were resolved at an instant or later. */
-    List<Life> endedSince(String cluster, Instant since);
+    List<StoredAlert> endedSince(String cluster, Instant since);
 
     /** The transitions of an alert, oldest first; empty if it is not stored. */
     List<Transition> transitions(String alertId);

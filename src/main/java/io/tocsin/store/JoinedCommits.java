@@ -1,10 +1,10 @@
 package io.tocsin.store;
 
-import io.tocsin.model.Notification;
 import io.tocsin.model.Reading;
-import io.tocsin.model.SeenSource;
-import io.tocsin.model.Transition;
+import io.tocsin.sources.SeenSource;
 import io.tocsin.store.WriteRequest.Commit;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.Transition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Limit;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.store.kept.SentMessage;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -1,7 +1,7 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,15 +1,15 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LifeJson;
-import io.tocsin.bus.LogFamily;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.store.outbox.DeliveryPlan;
 import io.tocsin.store.outbox.OutboxRow;
 import io.tocsin.store.outbox.OutboxRow.Fate;
 import io.tocsin.store.outbox.OutboxRow.Key;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -99,7 +99,7 @@ final class OutboxReader {
                 SELECT id FROM alert WHERE fired_at IS NOT NULL ORDER BY fired_at DESC LIMIT 10000)) newest
             WHERE place = 1""";
 
-    private final LifeJson json = new LifeJson();
+    private final StoredAlertJson json = new StoredAlertJson();
     private final Rows rows;
     private final Unreadable unreadable;
 

@@ -1,12 +1,12 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LifeJson;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.store.outbox.DeliveryPlan;
 import io.tocsin.store.outbox.OutboxRow;
 import io.tocsin.store.outbox.Outcome;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -107,7 +107,7 @@ final class OutcomeWriter {
             UPDATE notification SET state = 'pending', next_attempt_at = ?
             WHERE alert_id = ? AND receiver = ? AND revision = ? AND state = 'sent'""";
 
-    private final LifeJson json = new LifeJson();
+    private final StoredAlertJson json = new StoredAlertJson();
 
     /** Writes outcomes, also those without an attempt that only set a state. */
     void write(Connection connection, List<WriteRequest.Delivery> deliveries) throws SQLException {

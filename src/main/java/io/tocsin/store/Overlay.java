@@ -2,9 +2,9 @@ package io.tocsin.store;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Transition;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,7 +35,7 @@ final class Overlay {
      *
      * @param life null if the alert was pending and has lapsed: the database may hold it still
      */
-    private record Unsaved(Life life, List<Transition> transitions) {
+    private record Unsaved(StoredAlert life, List<Transition> transitions) {
         static final Unsaved LAPSED = new Unsaved(null, List.of());
     }
 
@@ -95,10 +95,10 @@ final class Overlay {
         return alerts.containsKey(alertId);
     }
 
-    Optional<Life> life(String alertId) {
+    Optional<StoredAlert> life(String alertId) {
         return Optional.ofNullable(alerts.get(alertId))
                 .map(Unsaved::life)
-                .map(life -> new Life(life.alert().asDegraded(), life.tracking(), life.because()));
+                .map(life -> new StoredAlert(life.alert().asDegraded(), life.tracking(), life.because()));
     }
 
     /**

@@ -1,10 +1,10 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LifeJson;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.Life;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -58,9 +58,9 @@ final class PackedLife {
             ThreadLocal.withInitial(() -> new Deflater(Deflater.NO_COMPRESSION, true));
     private static final ThreadLocal<Inflater> INFLATER = ThreadLocal.withInitial(() -> new Inflater(true));
 
-    private final LifeJson json = new LifeJson();
+    private final StoredAlertJson json = new StoredAlertJson();
 
-    byte[] pack(Life life) {
+    byte[] pack(StoredAlert life) {
         String text =
                 json.alert(life.alert()) + '\n' + json.tracking(life.tracking()) + '\n' + json.because(life.because());
         return life.alert().state() == AlertState.PENDING ? uncompressed(text) : compressed(text);
@@ -89,16 +89,16 @@ final class PackedLife {
     }
 
     /**
-     * The inverse of {@link #pack(Life)}.
+     * The inverse of {@link #pack(StoredAlert)}.
      *
      * @throws IllegalArgumentException if it is damaged or of a newer version
      */
-    Life life(byte[] packed) {
+    StoredAlert life(byte[] packed) {
         String[] lines = inflated(packed).split("\n", 3);
         if (lines.length < 3) {
             throw new IllegalArgumentException("found " + lines.length + " of 3 parts");
         }
-        return new Life(json.alert(lines[0]), json.tracking(lines[1]), json.because(lines[2]));
+        return new StoredAlert(json.alert(lines[0]), json.tracking(lines[1]), json.because(lines[2]));
     }
 
     private static byte[] compressed(String text) {

@@ -2,7 +2,7 @@ package io.tocsin.store;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.Text;
-import io.tocsin.model.Tokens;
+import io.tocsin.platform.secret.Tokens;
 import java.util.Comparator;
 import java.util.List;
 

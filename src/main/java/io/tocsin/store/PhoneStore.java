@@ -2,10 +2,10 @@ package io.tocsin.store;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
+import io.tocsin.tracking.StoredAlert;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -117,12 +117,12 @@ public final class PhoneStore {
 
     /** A stored alert. */
     public Optional<Alert> alert(String alertId) {
-        return history.life(alertId).map(Life::alert);
+        return history.life(alertId).map(StoredAlert::alert);
     }
 
     /** The same, or the alert that has taken over its escalation. */
     public Optional<Alert> latestReturn(String alertId) {
-        return history.latestReturn(alertId).map(Life::alert);
+        return history.latestReturn(alertId).map(StoredAlert::alert);
     }
 
     /** The state and the severity of an alert now. */

@@ -1,7 +1,7 @@
 package io.tocsin.store;
 
-import io.tocsin.model.Secret;
 import io.tocsin.model.Wire;
+import io.tocsin.platform.secret.Secret;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LifeJson;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Text;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /** Writes and reads {@link ClusterSnapshot#readings}. A row is found by the hash of its key, which may be too long for an index. */
 final class ReadingRows {
     private static final Logger LOG = LoggerFactory.getLogger(ReadingRows.class);
-    private static final LifeJson JSON = new LifeJson();
+    private static final StoredAlertJson JSON = new StoredAlertJson();
 
     private static final String SAVE = """
             INSERT INTO lasting_reading (cluster, series, document) VALUES (?, ?, ?)

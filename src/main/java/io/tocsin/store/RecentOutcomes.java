@@ -1,10 +1,10 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LifeJson;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.store.outbox.Outcome;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ final class RecentOutcomes {
             UPDATE notification SET state = ?, state_detail = ?, next_attempt_at = NULL, attempts = ?, tried = ?, spared = ?
             WHERE alert_id = ? AND receiver = ? AND revision = ? AND created_at = ? AND state = 'pending' AND tried <= ?""";
 
-    private final LifeJson json = new LifeJson();
+    private final StoredAlertJson json = new StoredAlertJson();
     private final Map<Key, Finished> finished = new LinkedHashMap<>();
 
     /** Has the time, as an owner that continues from an older state uses ids and revisions a second time. */

@@ -2,7 +2,7 @@ package io.tocsin.store;
 
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Notification;
+import io.tocsin.tracking.Notification;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;

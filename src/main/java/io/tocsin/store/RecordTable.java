@@ -1,8 +1,8 @@
 package io.tocsin.store;
 
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Silence;
-import io.tocsin.model.Takeover;
+import io.tocsin.labels.LabelMatcher;
+import io.tocsin.recipients.RotaOverride;
+import io.tocsin.silence.Silence;
 import io.tocsin.store.kept.ServiceIncident;
 import io.tocsin.store.kept.UsedLink;
 import java.time.Duration;
@@ -92,7 +92,7 @@ record RecordTable<T>(
                             ? null
                             : new Silence.EarlyEnd(row.getString(9), Rows.instant(row, 10), Rows.instant(row, 11))));
 
-    static final RecordTable<Takeover> TAKEOVERS = new RecordTable<>(
+    static final RecordTable<RotaOverride> TAKEOVERS = new RecordTable<>(
             "takeover",
             "takeover",
             List.of("id", "rota", "person", "starts_at", "ends_at", "created_by", "updated_at"),
@@ -107,7 +107,7 @@ record RecordTable<T>(
                     MicrosColumn.of(one.endsAt()),
                     one.createdBy(),
                     MicrosColumn.of(one.updatedAt())),
-            row -> new Takeover(
+            row -> new RotaOverride(
                     row.getString(1),
                     row.getString(2),
                     row.getString(3),

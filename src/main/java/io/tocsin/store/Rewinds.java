@@ -1,9 +1,9 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LogFamily;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.store.outbox.Outcome;
+import io.tocsin.tracking.Notification;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;

@@ -1,15 +1,15 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LifeJson;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Transition;
 import io.tocsin.model.Wire;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.TransitionCause;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -34,7 +34,7 @@ final class Rows {
     /** The columns of a {@link StoredLife}. */
     static final String LIFE = ALERT + ", tracking, because";
 
-    private final LifeJson json = new LifeJson();
+    private final StoredAlertJson json = new StoredAlertJson();
     private final PackedLife packed = new PackedLife();
 
     /** A column of the alert's row, for a notification without a document of its own. */
@@ -73,11 +73,11 @@ final class Rows {
      *
      * @throws StoreException naming the alert if it cannot be decoded
      */
-    Life life(StoredLife stored) {
+    StoredAlert life(StoredLife stored) {
         try {
             return stored.document.isEmpty() && stored.packed != null
                     ? packed.life(stored.packed)
-                    : new Life(
+                    : new StoredAlert(
                             json.alert(stored.document), json.tracking(stored.tracking), json.because(stored.because));
         } catch (RuntimeException fault) {
             throw unreadable("alert " + stored.id, fault);
@@ -187,7 +187,7 @@ final class Rows {
                 constant(ChangeKind.class, row.getString(3)),
                 json.reason(row.getString(9), row.getString(6)),
                 instant(row, 4),
-                constant(Cause.class, row.getString(5)),
+                constant(TransitionCause.class, row.getString(5)),
                 row.getString(6),
                 row.getString(7),
                 NameColumn.split(row.getString(8)),

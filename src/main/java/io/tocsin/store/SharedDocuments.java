@@ -1,9 +1,9 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.membership.MemberRefresh;
 import io.tocsin.membership.Ownership;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LifeJson;
 import io.tocsin.store.kept.Diagnostics;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -12,7 +12,7 @@ final class SqlDiagnostics {
     private static final String COLUMNS = "SELECT at, epoch, seq, cluster, document FROM diagnostic";
 
     private final ReadPool reader;
-    private final LifeJson json = new LifeJson();
+    private final StoredAlertJson json = new StoredAlertJson();
 
     SqlDiagnostics(ReadPool reader) {
         this.reader = reader;

@@ -1,12 +1,12 @@
 package io.tocsin.store;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
-import io.tocsin.model.Transition;
 import io.tocsin.store.kept.Diagnostics;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -186,22 +186,22 @@ final class SqlHistory implements History {
     }
 
     @Override
-    public Optional<Life> life(String alertId) {
+    public Optional<StoredAlert> life(String alertId) {
         return degradedMode
                 .overlaid(overlay -> overlay.covers(alertId) ? overlay.life(alertId) : null)
                 .orElseGet(() -> reader.first("reading an alert", LIVES + "id = ?", this::life, alertId));
     }
 
-    private Life life(ResultSet row) throws SQLException {
+    private StoredAlert life(ResultSet row) throws SQLException {
         return rows.life(new Rows.StoredLife(row));
     }
 
     @Override
-    public List<Life> followers(Alert leader, int limit) {
+    public List<StoredAlert> followers(Alert leader, int limit) {
         if (degradedMode.servesFromMemory()) {
             return List.of();
         }
-        List<Life> stored = reader.list(
+        List<StoredAlert> stored = reader.list(
                 "reading grouped alerts",
                 LIVES + "cluster = ? AND state IN ('firing', 'acknowledged') AND suppression IS NULL"
                         + " AND suppressed_by = ? LIMIT ?",
@@ -216,7 +216,7 @@ final class SqlHistory implements History {
     }
 
     @Override
-    public List<Life> endedSince(String cluster, Instant since) {
+    public List<StoredAlert> endedSince(String cluster, Instant since) {
         return reader.list(
                 "reading resolved alerts",
                 LIVES + "resolved_at >= ? AND cluster = ?",

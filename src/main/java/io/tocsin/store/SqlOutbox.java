@@ -1,13 +1,13 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LifeJson;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Text;
 import io.tocsin.store.outbox.DeliveryQueue;
 import io.tocsin.store.outbox.OutboxRow;
 import io.tocsin.store.outbox.OutboxRow.Key;
 import io.tocsin.store.outbox.Outcome;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ final class SqlOutbox implements Outbox {
 
     private static final CompletionStage<Void> DONE = CompletableFuture.completedStage(null);
 
-    private final LifeJson json = new LifeJson();
+    private final StoredAlertJson json = new StoredAlertJson();
     private final ReceiverLeases leases;
     private final ReadPool reader;
     private final WriteThread writer;

@@ -1,6 +1,6 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LogFamily;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.store.kept.RecordStore;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -1,6 +1,6 @@
 package io.tocsin.store;
 
-import io.tocsin.model.NotificationState;
+import io.tocsin.tracking.NotificationState;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,17 +1,17 @@
 package io.tocsin.store;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.bus.LogFamily;
-import io.tocsin.model.Life;
-import io.tocsin.model.RuleInfo;
-import io.tocsin.model.Silence;
-import io.tocsin.model.Takeover;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.recipients.RotaOverride;
+import io.tocsin.silence.Silence;
 import io.tocsin.store.kept.AuditLog;
 import io.tocsin.store.kept.NoteStore;
 import io.tocsin.store.kept.RecordStore;
 import io.tocsin.store.kept.ServiceIncident;
 import io.tocsin.store.kept.UsedLink;
+import io.tocsin.tracking.StoredAlert;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -72,7 +72,7 @@ public final class SqlStore implements Store {
     private final SqlAudit audit;
     private final NoteStore notes;
     private final RecordStore<Silence> silences;
-    private final RecordStore<Takeover> takeovers;
+    private final RecordStore<RotaOverride> takeovers;
     private final PhoneStore phone;
     private final RecordStore<UsedLink> usedLinks;
     private final RecordStore<ServiceIncident> serviceIncidents;
@@ -268,7 +268,7 @@ public final class SqlStore implements Store {
     }
 
     @Override
-    public RecordStore<Takeover> takeovers() {
+    public RecordStore<RotaOverride> takeovers() {
         return takeovers;
     }
 
@@ -303,7 +303,8 @@ public final class SqlStore implements Store {
     }
 
     @Override
-    public CompletionStage<Boolean> storeAgain(String cluster, ClusterSnapshot held, Function<Life, Transaction> end) {
+    public CompletionStage<Boolean> storeAgain(
+            String cluster, ClusterSnapshot held, Function<StoredAlert, Transaction> end) {
         ClusterRewrite rewrite = new ClusterRewrite(cluster, held, end, this::packed, clock.instant());
         return writer.run("storing cluster " + Text.clean(cluster) + " again", rewrite::write)
                 .whenComplete((written, fault) -> {

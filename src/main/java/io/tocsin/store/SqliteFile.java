@@ -1,8 +1,8 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.platform.files.PrivateFiles;
+import io.tocsin.platform.log.LogFamily;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

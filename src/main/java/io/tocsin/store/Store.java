@@ -1,14 +1,14 @@
 package io.tocsin.store;
 
-import io.tocsin.model.Life;
-import io.tocsin.model.RuleInfo;
-import io.tocsin.model.Silence;
-import io.tocsin.model.Takeover;
+import io.tocsin.display.RuleInfo;
+import io.tocsin.recipients.RotaOverride;
+import io.tocsin.silence.Silence;
 import io.tocsin.store.kept.AuditLog;
 import io.tocsin.store.kept.NoteStore;
 import io.tocsin.store.kept.RecordStore;
 import io.tocsin.store.kept.ServiceIncident;
 import io.tocsin.store.kept.UsedLink;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,7 @@ public interface Store extends AutoCloseable {
     RecordStore<Silence> silences();
 
     /** Times in which another person is on call than the rota says, by their beginning; kept for 30 days after their end. */
-    RecordStore<Takeover> takeovers();
+    RecordStore<RotaOverride> takeovers();
 
     /** The documents of a kind. {@link SharedDocuments} keeps them in force on all members. */
     DocumentStore documents(DocumentKind kind);
@@ -77,7 +77,7 @@ public interface Store extends AutoCloseable {
      * @param held the alerts and sources of the owner, after its last commit
      * @param end ends an alert that is open in the database only, whose waiting triggers are cancelled; runs on a thread of the store
      */
-    CompletionStage<Boolean> storeAgain(String cluster, ClusterSnapshot held, Function<Life, Transaction> end);
+    CompletionStage<Boolean> storeAgain(String cluster, ClusterSnapshot held, Function<StoredAlert, Transaction> end);
 
     /**
      * Takes the lease on a monitored cluster: raises its epoch and reads what is stored of it, after all earlier writes.

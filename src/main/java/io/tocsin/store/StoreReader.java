@@ -2,8 +2,8 @@ package io.tocsin.store;
 
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Loopback;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.store.PostgresSettings.Tls;
 import java.net.URLDecoder;

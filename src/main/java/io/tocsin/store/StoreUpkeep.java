@@ -1,8 +1,8 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.platform.call.Deployments;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Clock;

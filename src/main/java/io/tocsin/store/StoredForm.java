@@ -1,12 +1,11 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LabelsJson;
-import io.tocsin.bus.LifeJson;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Change;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
-import io.tocsin.model.SeenSource;
+import io.tocsin.sources.SeenSource;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public final class StoredForm {
     private static final PackedLife PACKED = new PackedLife();
-    private static final LifeJson JSON = new LifeJson();
+    private static final StoredAlertJson JSON = new StoredAlertJson();
 
     private StoredForm() {}
 
@@ -44,7 +43,7 @@ public final class StoredForm {
                         .toList());
     }
 
-    private static List<Life> lives(List<Life> lives) {
+    private static List<StoredAlert> lives(List<StoredAlert> lives) {
         return lives.stream().map(life -> PACKED.life(PACKED.pack(life))).toList();
     }
 
@@ -56,7 +55,7 @@ public final class StoredForm {
                 source.silent(),
                 source.ttlMillis(),
                 source.transientNodesId(),
-                LabelsJson.read(LabelsJson.write(source.labels())));
+                SourceLabelsJson.read(SourceLabelsJson.write(source.labels())));
     }
 
     private static ClusterSnapshot.Fired fired(ClusterSnapshot.Fired one) {

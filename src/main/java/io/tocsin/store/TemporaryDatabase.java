@@ -1,8 +1,8 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.platform.files.TemporaryFolders;
+import io.tocsin.platform.log.LogFamily;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

@@ -1,11 +1,11 @@
 package io.tocsin.store;
 
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Reading;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Telemetry;
-import io.tocsin.model.Transition;
+import io.tocsin.sources.SeenSource;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.time.Instant;
 import java.util.List;
 
@@ -69,7 +69,7 @@ public record Transaction(
      * @param transitions its transitions in the step, in order
      * @param discarded whether it lapsed while pending: its rows are deleted, and the next life reuses its number
      */
-    public record Change(Life life, List<Transition> transitions, boolean discarded) {
+    public record Change(StoredAlert life, List<Transition> transitions, boolean discarded) {
         public Change {
             transitions = List.copyOf(transitions);
         }

@@ -5,17 +5,17 @@ import static io.tocsin.api.ApiFixture.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.GroupState;
-import io.tocsin.model.Life;
-import io.tocsin.model.Paging;
-import io.tocsin.model.RecoveryLog;
-import io.tocsin.model.RuleInfo;
-import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
-import io.tocsin.model.StateHistory;
-import io.tocsin.model.Tracking;
 import io.tocsin.store.StoreException;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.RecoveryLog;
+import io.tocsin.tracking.StateHistory;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -231,10 +231,11 @@ class AlertRoutesTest {
     void explanationHasSuppressionsFromStoreAndSession() throws Exception {
         api.answerQueries(
                 new JsonArray().add(new JsonObject().put("kind", "muted").put("text", "by hand")));
-        Life life = api.history.lives.get(ID);
-        Tracking tracking = new Tracking(
+        StoredAlert life = api.history.lives.get(ID);
+        LifecycleState tracking = new LifecycleState(
                 1,
-                List.of(new Tracking.Hold(ApiFixture.RULE.name(), Severity.WARNING, ApiFixture.NOW.minusSeconds(10))),
+                List.of(new LifecycleState.Hold(
+                        ApiFixture.RULE.name(), Severity.WARNING, ApiFixture.NOW.minusSeconds(10))),
                 null,
                 Set.of("log"),
                 Set.of("oncall"),
@@ -243,13 +244,13 @@ class AlertRoutesTest {
                 StateHistory.NONE,
                 Set.of(),
                 Map.of(),
-                Schedule.NONE,
+                EscalationSchedule.NONE,
                 List.of(),
-                Paging.NONE,
+                PagingState.NONE,
                 null,
                 List.of(),
                 GroupState.NONE);
-        api.history.lives.put(ID, new Life(life.alert(), tracking, life.because()));
+        api.history.lives.put(ID, new StoredAlert(life.alert(), tracking, life.because()));
         JsonObject why =
                 answered("/api/v1/alerts/" + ID + "/why", one -> one.encode().contains("muted"));
 
@@ -268,10 +269,10 @@ class AlertRoutesTest {
 
     @Test
     void explanationHasTheRuleTextOfItsRuleSet() throws Exception {
-        Life life = api.history.lives.get(ID);
+        StoredAlert life = api.history.lives.get(ID);
         api.history.lives.put(
                 ID,
-                new Life(
+                new StoredAlert(
                         life.alert(),
                         life.tracking(),
                         life.because().stream().map(one -> one.under("older")).toList()));

@@ -15,12 +15,8 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Episode;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
 import io.tocsin.model.Resolution;
-import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.port.Command;
@@ -33,6 +29,10 @@ import io.tocsin.platform.call.TestPorts;
 import io.tocsin.store.StoreException;
 import io.tocsin.store.kept.AuditLog;
 import io.tocsin.store.kept.UsedLink;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Episode;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -155,10 +155,10 @@ class AnswerRoutesTest {
 
     /** Stores an alert as one of the episode that begins with the alert of the link. */
     private void storeInEpisode(AlertBuilder alert, long number) {
-        Life life = alert.life();
+        StoredAlert life = alert.life();
         Episode.Interruption kept = life.alert().open()
                 ? null
-                : new Episode.Interruption(api.now, 0, api.now, Schedule.NONE, Set.of(), Map.of());
+                : new Episode.Interruption(api.now, 0, api.now, EscalationSchedule.NONE, Set.of(), Map.of());
         api.history.lives.put(
                 life.alert().id(),
                 AlertBuilder.inEpisode(life, number, Episode.of(ID).with(kept)));
@@ -362,7 +362,7 @@ class AnswerRoutesTest {
             return JsonObject.of("id", "s1");
         });
         String link = link(alert());
-        Life life = alert().life();
+        StoredAlert life = alert().life();
         api.history.lives.put(ID, life.with(life.alert().in(new Incident(ID, List.of("node_failure n2"), 0))));
 
         assertPage(answer(link, "silence"), 200, affected ? "Acknowledged for your team for 2h" : "Silenced for 2h");
@@ -389,7 +389,7 @@ class AnswerRoutesTest {
     }
 
     private void suppress(Suppression suppression) {
-        Life life = alert().life();
+        StoredAlert life = alert().life();
         api.history.lives.put(ID, life.with(life.alert().suppressed(suppression)));
     }
 

@@ -23,19 +23,14 @@ import io.tocsin.collect.push.SeriesFinder;
 import io.tocsin.collect.webhook.WebhookAddresses;
 import io.tocsin.collect.webhook.WebhookVerticle;
 import io.tocsin.config.Kinds;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.owner.MemoryDocuments;
@@ -48,6 +43,11 @@ import io.tocsin.serve.Routes;
 import io.tocsin.store.MemoryRecords;
 import io.tocsin.store.kept.AuditLog;
 import io.tocsin.store.kept.UsedLink;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.TransitionCause;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -241,11 +241,11 @@ final class ApiFixture implements AutoCloseable {
                 .rules(RULE)
                 .state(state)
                 .revision(2, NOW);
-        Because because = ModelFixtures.because(
+        StoredFinding because = ModelFixtures.because(
                 RULE, severity, "memory at 91 %", Duration.ofSeconds(30), Duration.ZERO, List.of("a fact"), 0);
         history.lives.put(id, alert.life(because));
         history.transitions.add(ModelFixtures.transition(
-                id, 2, ChangeKind.FIRED, NOW, Cause.DEADLINE, "held for 30s", null, List.of()));
+                id, 2, ChangeKind.FIRED, NOW, TransitionCause.DEADLINE, "held for 30s", null, List.of()));
         history.notifications.add(new Notification(
                 alert.alert(),
                 "slack",

@@ -1,13 +1,13 @@
 package io.tocsin.api;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.RuleInfo;
-import io.tocsin.model.Transition;
 import io.tocsin.store.AlertStatistics;
 import io.tocsin.store.History;
 import io.tocsin.store.kept.Diagnostics;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** A store in memory that records the last query. */
 final class FakeHistory implements History {
-    final Map<String, Life> lives = new LinkedHashMap<>();
+    final Map<String, StoredAlert> lives = new LinkedHashMap<>();
     final List<Transition> transitions = new ArrayList<>();
     final List<Notification> notifications = new ArrayList<>();
     final Map<String, RuleInfo> rules = new LinkedHashMap<>();
@@ -37,7 +37,7 @@ final class FakeHistory implements History {
             throw new IllegalArgumentException("cursor");
         }
         List<Alert> found = lives.values().stream()
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .filter(alert -> query.states().isEmpty() || query.states().contains(alert.state()))
                 .filter(alert ->
                         query.severities() == null || query.severities().contains(alert.severity()))
@@ -56,7 +56,7 @@ final class FakeHistory implements History {
     }
 
     @Override
-    public Optional<Life> life(String alertId) {
+    public Optional<StoredAlert> life(String alertId) {
         visit();
         return Optional.ofNullable(lives.get(alertId));
     }
@@ -90,12 +90,12 @@ final class FakeHistory implements History {
     }
 
     @Override
-    public List<Life> followers(Alert leader, int limit) {
+    public List<StoredAlert> followers(Alert leader, int limit) {
         return List.of();
     }
 
     @Override
-    public List<Life> endedSince(String cluster, Instant since) {
+    public List<StoredAlert> endedSince(String cluster, Instant since) {
         throw new AssertionError("the API does not ask this");
     }
 

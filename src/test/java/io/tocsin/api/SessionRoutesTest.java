@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.api.access.AccountsSettings;
 import io.tocsin.bus.Address;
-import io.tocsin.model.Secret;
 import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.store.kept.AuditLog;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;

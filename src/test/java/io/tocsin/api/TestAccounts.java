@@ -2,7 +2,7 @@ package io.tocsin.api;
 
 import io.tocsin.api.access.AccountsSettings;
 import io.tocsin.api.access.Role;
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

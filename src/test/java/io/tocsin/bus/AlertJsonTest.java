@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Because;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Transition;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.TransitionCause;
+import io.tocsin.tracking.json.HistoryJson;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -83,7 +84,7 @@ class AlertJsonTest {
                         + "','acknowledged_by':'bob','ack_message':'on it','auto_ack':true,"
                         + "'timestamp':'2026-11-23T12:00:00.001Z'}"));
         assertThatThrownBy(() -> AlertJson.ack(SampleAlerts.firing())).isInstanceOf(IllegalArgumentException.class);
-        assertThat(AlertJson.escalation(SampleAlerts.firing(), transition()))
+        assertThat(HistoryJson.escalation(SampleAlerts.firing(), transition()))
                 .isEqualTo(json("{'type':'alert_escalation','original_alert_id':'"
                         + SampleAlerts.firing().id()
                         + "','escalation_level':2,'escalated_to':['oncall'],'escalation_reason':'no answer',"
@@ -96,7 +97,7 @@ class AlertJsonTest {
                 7,
                 ChangeKind.ESCALATED,
                 SampleAlerts.NOW,
-                Cause.DEADLINE,
+                TransitionCause.DEADLINE,
                 "no answer",
                 null,
                 List.of("oncall"));
@@ -104,7 +105,7 @@ class AlertJsonTest {
 
     @Test
     void transitionsAndNotificationsAreEncoded() {
-        assertThat(AlertJson.encode(transition()))
+        assertThat(HistoryJson.encode(transition()))
                 .isEqualTo(json("{'alert_id':'" + SampleAlerts.firing().id()
                         + "','revision':7,'kind':'escalated','at':'2026-11-23T12:00:00.001Z','cause':'deadline',"
                         + "'detail':'no answer','by':null,'to':['oncall']}"));
@@ -119,7 +120,7 @@ class AlertJsonTest {
                 null,
                 SampleAlerts.NOW.plusSeconds(5),
                 List.of(new Notification.Attempt(SampleAlerts.NOW, 12, "retry", "503")));
-        assertThat(AlertJson.encode(notification))
+        assertThat(HistoryJson.encode(notification))
                 .isEqualTo(json("{'receiver':'slack','change':'fired','detail':'memory','state':'pending',"
                         + "'state_detail':null,'created_at':'2026-11-23T12:00:00.001Z',"
                         + "'next_attempt_at':'2026-11-23T12:00:05.001Z','revision':7,'attempts':"
@@ -128,7 +129,7 @@ class AlertJsonTest {
 
     @Test
     void reasonsContainTheirFacts() {
-        Because because = ModelFixtures.because(
+        StoredFinding because = ModelFixtures.because(
                 new RuleRef("node is silent", "absence/node.drl", 3),
                 Severity.WARNING,
                 "no word",
@@ -136,7 +137,7 @@ class AlertJsonTest {
                 Duration.ZERO,
                 List.of(ModelFixtures.source("n1", null, SampleAlerts.NOW, true, 2)),
                 1);
-        assertThat(AlertJson.encode(because))
+        assertThat(HistoryJson.encode(because))
                 .isEqualTo(json("{'rule':{'name':'node is silent','file':'absence/node.drl','line':3},"
                         + "'severity':'warning','message':'no word','hold_for':'30s','quiet_for':'0s','facts':"
                         + "[{'type':'source','node':'n1','check':null,'last_seen':'2026-11-23T12:00:00.001Z',"

@@ -29,6 +29,7 @@ import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Timing;
+import io.tocsin.tracking.json.StoredAlertJson;
 import io.vertx.core.json.JsonArray;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -45,7 +46,7 @@ import net.jqwik.api.Provide;
 
 class RoundTripTest {
     private static final Instant NOW = Instant.parse("2026-11-23T12:00:00Z");
-    private static final LifeJson STORED = new LifeJson();
+    private static final StoredAlertJson STORED = new StoredAlertJson();
 
     @Example
     void sendersOfAnAlertAreStoredButNotSent() {

@@ -15,33 +15,33 @@ import java.util.List;
 import java.util.Map;
 
 /** Alerts to test with. */
-final class SampleAlerts {
-    static final Instant NOW = Instant.parse("2026-11-23T12:00:00.001Z");
+public final class SampleAlerts {
+    public static final Instant NOW = Instant.parse("2026-11-23T12:00:00.001Z");
     private static final AlertKey KEY = new AlertKey("main", "memory_usage", "n1");
 
     private SampleAlerts() {}
 
-    static List<Alert> all() {
+    public static List<Alert> all() {
         return List.of(pending(), firing(), acknowledged(), resolved());
     }
 
     /** An alert without optional values. */
-    static Alert pending() {
+    public static Alert pending() {
         Symptom symptom = new Symptom(Severity.INFO, "", null, null, null, Map.of(), Duration.ZERO, null, List.of());
         return alert(null, Map.of(), symptom, AlertState.PENDING, null, null, null);
     }
 
-    static Alert firing() {
+    public static Alert firing() {
         return alert("n1", Map.of("mount", "/"), symptom(), AlertState.FIRING, NOW.plusSeconds(300), null, null);
     }
 
-    static Alert acknowledged() {
+    public static Alert acknowledged() {
         Ack ack = new Ack(NOW, "bob", "on it", NOW.plusSeconds(3600), true);
         return alert("n1", Map.of(), symptom(), AlertState.ACKNOWLEDGED, null, ack, null);
     }
 
     /** An alert with every optional value. */
-    static Alert resolved() {
+    public static Alert resolved() {
         Ack ack = new Ack(NOW, "bob", "", null, false);
         Resolution resolution = new Resolution(NOW.plusSeconds(60), "by hand", "bob", 61.5, null);
         return alert("n1", Map.of("a", "1", "b", "2"), symptom(), AlertState.RESOLVED, null, ack, resolution);

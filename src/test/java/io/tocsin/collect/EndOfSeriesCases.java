@@ -10,11 +10,11 @@ import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Budget;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.record.PackedTelemetry;
+import io.tocsin.sources.HeapBudget;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -139,7 +139,7 @@ public abstract class EndOfSeriesCases {
                         exporters,
                         Set.of(),
                         1000,
-                        Budget.unlimited(),
+                        HeapBudget.unlimited(),
                         new SimpleMeterRegistry()),
                 MonitorFixture.at(second));
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tocsin.collect.probe.ProbeSettings;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.TelemetrySettings;
@@ -13,6 +12,7 @@ import io.tocsin.notify.pagerduty.PagerDutySettings;
 import io.tocsin.notify.slack.SlackSettings;
 import io.tocsin.notify.template.WordingSettings;
 import io.tocsin.notify.webhook.WebhookSettings;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.platform.settings.ConfigReference;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.store.PostgresSettings;

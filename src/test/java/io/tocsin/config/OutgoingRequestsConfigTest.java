@@ -7,7 +7,7 @@ import io.tocsin.collect.probe.ProbeFixtures;
 import io.tocsin.collect.probe.ProbeSettings;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.connect.ProxySettings.Proxy;
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

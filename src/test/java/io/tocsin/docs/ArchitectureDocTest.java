@@ -107,7 +107,7 @@ class ArchitectureDocTest {
     @Test
     void everyPackageThatASentenceAboutImportsNamesExists() throws IOException {
         assertThat(importedFolders(SOURCES.resolve("monitor/alert/package-info.java")))
-                .containsExactly("model");
+                .containsExactly("model", "tracking", "sources", "display");
         assertThat(packageComments())
                 .allSatisfy(file -> assertThat(importedFolders(file))
                         .as("in %s", file)

@@ -2,13 +2,13 @@ package io.tocsin.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.Secret;
 import io.tocsin.notify.ReceiverKinds;
 import io.tocsin.notify.ReceiversReader;
 import io.tocsin.notify.log.LogKind;
 import io.tocsin.notify.sms.SmsKind;
 import io.tocsin.notify.sms.SmsSettings;
 import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.KindKeys;
 import io.tocsin.platform.settings.ProblemCollector;

@@ -7,8 +7,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.FreePorts;
 import io.tocsin.bench.load.WriteRequests;
 import io.tocsin.bus.Address;
-import io.tocsin.bus.LocalCodec;
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.IntakeVerticle;
 import io.tocsin.collect.Protocol;
@@ -26,12 +24,14 @@ import io.tocsin.config.Overrides;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.model.BoundedMap;
-import io.tocsin.model.Budget;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Telemetry;
+import io.tocsin.platform.call.LocalCodec;
 import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.serve.Routes;
+import io.tocsin.sources.HeapBudget;
+import io.tocsin.sources.TelemetryBatch;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -138,7 +138,7 @@ final class PageCollector implements AutoCloseable {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         CollectorContext context = new CollectorContext("tocsin", "monitor", clock, registry);
         MetricsMapper mapper = new MetricsMapper(
-                sources.mapping(), sources.exporters(), Set.of(), 100_000, Budget.unlimited(), registry);
+                sources.mapping(), sources.exporters(), Set.of(), 100_000, HeapBudget.unlimited(), registry);
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
         vertx.eventBus().<TelemetryBatch>localConsumer(Address.INTAKE, message -> {
             message.reply(null);

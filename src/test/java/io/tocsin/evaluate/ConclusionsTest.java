@@ -7,7 +7,7 @@ import io.tocsin.model.AlertKey;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
-import io.tocsin.model.Standing;
+import io.tocsin.tracking.ActiveFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -93,7 +93,7 @@ class ConclusionsTest {
 
     /** The values under the finding; its rule first. */
     private List<Object> finding() {
-        List<Standing> standing = session.view().findings(KEY);
+        List<ActiveFinding> standing = session.view().findings(KEY);
         assertThat(standing).hasSizeLessThan(2);
         return standing.stream()
                 .<Object>flatMap(one -> Stream.concat(

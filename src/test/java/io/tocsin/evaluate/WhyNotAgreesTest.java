@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Release;
 import io.tocsin.Slow;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.why.Explanation;
@@ -16,7 +17,6 @@ import io.tocsin.model.FlapDetection;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Recovery;
 import io.tocsin.model.Route;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Source;
 import io.tocsin.scenario.ScenarioFacts;
 import java.nio.file.Path;

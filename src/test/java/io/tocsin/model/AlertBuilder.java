@@ -1,5 +1,14 @@
 package io.tocsin.model;
 
+import io.tocsin.tracking.Episode;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.RecoveryLog;
+import io.tocsin.tracking.StateHistory;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -217,13 +226,14 @@ public final class AlertBuilder {
     }
 
     /** It with the tracking data of a first life without notifications. */
-    public Life life(Because... because) {
-        return new Life(alert(), ModelFixtures.tracking(1, List.of(), null, Set.of(), Set.of()), List.of(because));
+    public StoredAlert life(StoredFinding... because) {
+        return new StoredAlert(
+                alert(), ModelFixtures.tracking(1, List.of(), null, Set.of(), Set.of()), List.of(because));
     }
 
     /** The same alert as the one with a number among those of an episode. */
-    public static Life inEpisode(Life life, long number, Episode episode) {
-        Tracking tracking = new Tracking(
+    public static StoredAlert inEpisode(StoredAlert life, long number, Episode episode) {
+        LifecycleState tracking = new LifecycleState(
                 number,
                 List.of(),
                 null,
@@ -234,12 +244,12 @@ public final class AlertBuilder {
                 StateHistory.NONE,
                 Set.of(),
                 Map.of(),
-                Schedule.NONE,
+                EscalationSchedule.NONE,
                 List.of(),
-                Paging.NONE,
+                PagingState.NONE,
                 episode,
                 List.of(),
                 GroupState.NONE);
-        return new Life(life.alert(), tracking, life.because());
+        return new StoredAlert(life.alert(), tracking, life.because());
     }
 }

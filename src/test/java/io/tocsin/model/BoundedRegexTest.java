@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.tocsin.Slow;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.silence.MatcherSet;
 import java.util.List;
 import java.util.Random;

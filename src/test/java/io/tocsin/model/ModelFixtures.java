@@ -1,5 +1,18 @@
 package io.tocsin.model;
 
+import io.tocsin.labels.LabelMatcher;
+import io.tocsin.silence.Silence;
+import io.tocsin.sources.SeenSource;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.RecoveryLog;
+import io.tocsin.tracking.StateHistory;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,9 +39,13 @@ public final class ModelFixtures {
         return new Source(node, check, lastSeen, silent, observers, Map.of(), !silent, false, false, null);
     }
 
-    public static Tracking tracking(
-            long life, List<Tracking.Hold> holds, Instant clearSince, Set<String> heard, Set<String> escalatedTo) {
-        return new Tracking(
+    public static LifecycleState tracking(
+            long life,
+            List<LifecycleState.Hold> holds,
+            Instant clearSince,
+            Set<String> heard,
+            Set<String> escalatedTo) {
+        return new LifecycleState(
                 life,
                 holds,
                 clearSince,
@@ -39,16 +56,16 @@ public final class ModelFixtures {
                 StateHistory.NONE,
                 Set.of(),
                 Map.of(),
-                Schedule.NONE,
+                EscalationSchedule.NONE,
                 List.of(),
-                Paging.NONE,
+                PagingState.NONE,
                 null,
                 List.of(),
                 GroupState.NONE);
     }
 
     /** A reason from the rule set in force, whose finding holds. */
-    public static Because because(
+    public static StoredFinding because(
             RuleRef rule,
             Severity severity,
             String message,
@@ -56,7 +73,7 @@ public final class ModelFixtures {
             Duration quietFor,
             List<Object> facts,
             int omitted) {
-        return new Because(rule, severity, message, holdFor, quietFor, facts, omitted, null, null, null);
+        return new StoredFinding(rule, severity, message, holdFor, quietFor, facts, omitted, null, null, null);
     }
 
     public static Silence silence(
@@ -76,7 +93,7 @@ public final class ModelFixtures {
             long revision,
             ChangeKind kind,
             Instant at,
-            Cause cause,
+            TransitionCause cause,
             String detail,
             String by,
             List<String> to) {

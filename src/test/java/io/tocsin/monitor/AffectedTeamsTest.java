@@ -4,15 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Slow;
 import io.tocsin.bus.Failure;
-import io.tocsin.bus.LifeJson;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Silence;
 import io.tocsin.model.Telemetry;
-import io.tocsin.model.Tracking;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.PortFixtures;
@@ -23,7 +19,11 @@ import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.json.StoredAlertJson;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -447,9 +447,10 @@ class AffectedTeamsTest extends SchedulesFixture {
     void teamsAreStoredWhole() {
         switchFails("shop", "db");
         ack(9, "switch", "bob", null, Duration.ofHours(1));
-        Tracking tracking = fixture.life(fixture.alert("switch").id()).tracking();
+        LifecycleState tracking = fixture.life(fixture.alert("switch").id()).tracking();
         assertThat(tracking.affected()).hasSize(2);
-        assertThat(new LifeJson().tracking(new LifeJson().tracking(tracking))).isEqualTo(tracking);
+        assertThat(new StoredAlertJson().tracking(new StoredAlertJson().tracking(tracking)))
+                .isEqualTo(tracking);
     }
 
     @Test

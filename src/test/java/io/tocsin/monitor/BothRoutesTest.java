@@ -2,14 +2,9 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Silence;
-import io.tocsin.model.Takeover;
-import io.tocsin.model.WayKind;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.oncall.OnCallFixtures;
@@ -17,10 +12,15 @@ import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.recipients.RotaOverride;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.outbox.ChangeFilter;
 import io.tocsin.store.outbox.DeliveryPlan;
 import io.tocsin.store.outbox.DeliveryTraits;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -71,7 +71,8 @@ class BothRoutesTest extends SchedulesFixture {
                 OnCallFixtures.layer(List.of("ann"), time(0), Duration.ofDays(7), false, List.of());
         Map<String, OnCallSettings.Rota> rotas =
                 Map.of("duty", new OnCallSettings.Rota("duty", ZoneOffset.UTC, List.of(layer)));
-        Takeover cover = new Takeover("t", "duty", "bob", instant(bobFrom), instant(2 * NEVER), "bob", instant(0));
+        RotaOverride cover =
+                new RotaOverride("t", "duty", "bob", instant(bobFrom), instant(2 * NEVER), "bob", instant(0));
         Recipients recipients = new Recipients(
                 receivers, OnCallFixtures.onCallSettings(Map.of(), contacts, rotas, people), List.of(cover));
         fixture.configure(recipients, 0);
@@ -95,7 +96,8 @@ class BothRoutesTest extends SchedulesFixture {
 
     private static Contact contact(String person, String text) {
         Contact contact = Contact.parse(text, "method");
-        return contact.to(person + (WayKind.named(contact.receiver()).isPresent() ? "/" : "-") + contact.receiver());
+        return contact.to(
+                person + (ContactMethodKind.named(contact.receiver()).isPresent() ? "/" : "-") + contact.receiver());
     }
 
     private static Instant instant(int minute) {

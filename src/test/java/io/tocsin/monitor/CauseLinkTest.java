@@ -4,15 +4,15 @@ import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.AlertJson;
-import io.tocsin.bus.LifeJson;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleFiles;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Head;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Metric;
 import io.tocsin.model.ModelFixtures;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ class CauseLinkTest extends SharedRulesFixture {
     void waitIsStoredButNotSent() {
         put(0, 1, 1);
         Alert alert = fixture.alert("backlog");
-        LifeJson json = new LifeJson();
+        StoredAlertJson json = new StoredAlertJson();
 
         assertThat(json.alert(json.alert(alert)).suppression().waitAfter()).isEqualTo(Duration.ofMinutes(20));
         assertThat(AlertJson.encode(alert).encode()).doesNotContain("wait_after");

@@ -9,10 +9,10 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.responses.CommandResult;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -251,7 +251,7 @@ class ClusterMonitorTest extends SharedRulesFixture {
                 Set.of("log"));
         assertThatThrownBy(() -> new ClusterMonitor(rules, oneSeries, damaged, MonitorFixture.at(10)))
                 .isInstanceOf(NullPointerException.class);
-        Predicate<Life> overflow = life -> {
+        Predicate<StoredAlert> overflow = life -> {
             throw new StackOverflowError();
         };
         assertThatThrownBy(() -> new ClusterMonitor(rules, oneSeries, stored, overflow, MonitorFixture.at(10)))

@@ -3,18 +3,18 @@ package io.tocsin.monitor;
 import static io.tocsin.monitor.SampleTelemetry.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.bus.LifeJson;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
-import io.tocsin.model.Because;
-import io.tocsin.model.CountedSeries;
 import io.tocsin.model.Head;
-import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.CountedSeries;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -318,7 +318,7 @@ class CountedEvidenceTest {
     @Test
     void changingValuesOfALargeSumAreNotStored() {
         report(30, "sum", 11, nodes(100));
-        Life stored = monitor.life(monitor.alert("sum").id());
+        StoredAlert stored = monitor.life(monitor.alert("sum").id());
         report(30, "sum", 11, nodes(100));
         assertThat(monitor.life(stored.alert().id())).isSameAs(stored);
     }
@@ -326,8 +326,8 @@ class CountedEvidenceTest {
     @Test
     void countedSeriesAreStored() {
         report(30, "each", 2000, "p1");
-        List<Because> reasons = monitor.life(monitor.alert("each").id()).because();
-        LifeJson json = new LifeJson();
+        List<StoredFinding> reasons = monitor.life(monitor.alert("each").id()).because();
+        StoredAlertJson json = new StoredAlertJson();
         assertThat(reasons.get(0).counted().families())
                 .extracting(CountedSeries.Family::node)
                 .containsExactly("p1");
@@ -338,11 +338,11 @@ class CountedEvidenceTest {
     @Test
     void alertThatAnEarlierReleaseStoredOutlastsTheUpgrade() {
         report(30, "sum", 400, "p1", "p2", "p3");
-        Life life = monitor.life(monitor.alert("sum").id());
-        List<Because> unnamed =
+        StoredAlert life = monitor.life(monitor.alert("sum").id());
+        List<StoredFinding> unnamed =
                 life.because().stream().map(one -> one.counting(null)).toList();
         Transaction.Change change =
-                new Transaction.Change(new Life(life.alert(), life.tracking(), unnamed), List.of(), false);
+                new Transaction.Change(new StoredAlert(life.alert(), life.tracking(), unnamed), List.of(), false);
         monitor.store(StoreFixtures.transaction(
                 "default",
                 monitor.monitor().epoch(),

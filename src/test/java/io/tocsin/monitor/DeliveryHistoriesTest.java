@@ -3,24 +3,24 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Head;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Metric;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Reason;
-import io.tocsin.model.Silence;
 import io.tocsin.model.Telemetry;
 import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.silence.MaintenanceSettings;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.Outbox;
 import io.tocsin.store.Store;
 import io.tocsin.store.TestStores;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -246,7 +246,7 @@ class DeliveryHistoriesTest {
         /** As the receivers decide it. */
         private boolean needed(Notification one) {
             if (one.receiver().equals("slack")) {
-                return !(one.first() && one.change() == ChangeKind.RESOLVED && !Reason.heldBack(one.reason()));
+                return !(one.first() && one.change() == ChangeKind.RESOLVED && !ChangeReason.heldBack(one.reason()));
             }
             return one.alert().incidentId() != null
                     && !(one.first() && isAnswer(one) && one.alert().incident() == null);
@@ -268,7 +268,7 @@ class DeliveryHistoriesTest {
                             .isNotEqualTo(false);
                 }
             } else if (ends) {
-                assertThat(attempted.contains(one.alertId()) || one.reason() == Reason.DURING_MAINTENANCE)
+                assertThat(attempted.contains(one.alertId()) || one.reason() == ChangeReason.DURING_MAINTENANCE)
                         .as("%s: an end only after a beginning", cluster)
                         .isTrue();
                 shown.remove(one.alertId());

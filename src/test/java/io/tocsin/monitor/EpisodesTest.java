@@ -5,16 +5,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.tocsin.Release;
 import io.tocsin.bus.Failure;
-import io.tocsin.bus.LifeJson;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Silence;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.responses.CommandResult;
@@ -22,7 +16,13 @@ import io.tocsin.notify.NotificationText;
 import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.json.StoredAlertJson;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -433,8 +433,8 @@ class EpisodesTest extends SchedulesFixture {
     void earlierReleaseFindsNoDeadlineOfAFlappingAlertThatItWouldNeverMeet() {
         start(BOSS, "db-chat");
         rhythm("loose", CRITICAL, 0, 6, 0.5, 1);
-        Life life = fixture.life(fixture.alert("app").id());
-        LifeJson json = new LifeJson();
+        StoredAlert life = fixture.life(fixture.alert("app").id());
+        StoredAlertJson json = new StoredAlertJson();
 
         assertThat(life.alert().nextEscalationAt()).isEqualTo(MonitorFixture.at(600));
         assertThat(new JsonObject(json.alert(life.alert())).getValue("next_escalation_at"))

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
-import io.tocsin.model.Life;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.evidence.AlertEvidence;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +65,7 @@ class EvidenceTest extends SharedRulesFixture {
         fixture.put(0, memory("n1", 0, 97));
         fixture.advance(31);
         fixture.put(40, memory("n1", 40, 60));
-        List<Life> lives = List.copyOf(fixture.monitor().registry().openLives());
+        List<StoredAlert> lives = List.copyOf(fixture.monitor().registry().openLives());
         assertThat(AlertEvidence.withoutCleared(
                         List.of(memory("n1", 39, 97), memory("n1", 40, 60), memory("n2", 39, 97)), lives))
                 .containsExactly(memory("n1", 40, 60), memory("n2", 39, 97));
@@ -90,7 +90,7 @@ class EvidenceTest extends SharedRulesFixture {
         var end = fixture.transitions("memory_usage")
                 .get(fixture.transitions("memory_usage").size() - 1);
         assertThat(end.detail()).startsWith("no news since stale_after");
-        assertThat(end.cause()).isEqualTo(Cause.EXPIRY);
+        assertThat(end.cause()).isEqualTo(TransitionCause.EXPIRY);
         assertThat(fixture.alerts()).isEmpty();
         assertThat(fixture.monitor().session().sources().all()).isEmpty();
     }

@@ -3,7 +3,6 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Severity;
@@ -16,6 +15,7 @@ import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.service.OnCallJson;
 import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.tracking.AffectedTeam;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -6,17 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
-import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Origin;
 import io.tocsin.model.QuorumStatus;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Topology;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -193,15 +193,15 @@ class HealthReportsTest extends SharedRulesFixture {
     @Test
     void alertThatAnEarlierVersionStoredWithADerivedHealthIsRestored() {
         fixture.put(0, lost(0));
-        Life life = fixture.life(fixture.alert(QUORUM).id());
-        Because reason = life.because().get(0);
+        StoredAlert life = fixture.life(fixture.alert(QUORUM).id());
+        StoredFinding reason = life.because().get(0);
         List<Object> derived = List.of(Rules.clusterHealth(3, List.of("n2", "n3"), List.of()));
-        Because former = ModelFixtures.because(
+        StoredFinding former = ModelFixtures.because(
                 reason.rule(), reason.severity(), "lost", reason.holdFor(), reason.quietFor(), derived, 0);
         ClusterSnapshot stored = fixture.stored();
         ClusterSnapshot earlier = new ClusterSnapshot(
                 stored.epoch(),
-                List.of(new Life(life.alert(), life.tracking(), List.of(former, former))),
+                List.of(new StoredAlert(life.alert(), life.tracking(), List.of(former, former))),
                 stored.lives(),
                 stored.sources(),
                 stored.fired(),

@@ -2,17 +2,17 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.bus.LifeJson;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Silence;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.plan.RemovedReceiver;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.json.StoredAlertJson;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,13 +71,13 @@ class LastWordsTest extends SchedulesFixture {
     /** Restarts from the open alerts as 0.3.0 stores them, which drops the key that it does not know. */
     private void takeOverFromThePreviousRelease(int minute) {
         double second = at(minute);
-        LifeJson json = new LifeJson();
+        StoredAlertJson json = new StoredAlertJson();
         List<Transaction.Change> changes = new ArrayList<>();
-        for (Life life : fixture.monitor().registry().openLives()) {
+        for (StoredAlert life : fixture.monitor().registry().openLives()) {
             JsonObject tracking = new JsonObject(json.tracking(life.tracking()));
             assertThat(tracking.remove("last_words")).isNotNull();
             changes.add(new Transaction.Change(
-                    new Life(life.alert(), json.tracking(tracking.encode()), life.because()), List.of(), false));
+                    new StoredAlert(life.alert(), json.tracking(tracking.encode()), life.because()), List.of(), false));
         }
         fixture.store(StoreFixtures.transaction(
                 "default",

@@ -3,23 +3,23 @@ package io.tocsin.monitor;
 import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.display.EffectsText;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
-import io.tocsin.model.EffectsText;
 import io.tocsin.model.GroupLink;
-import io.tocsin.model.GroupState;
 import io.tocsin.model.Head;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
 import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Telemetry;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -289,7 +289,7 @@ class LikelyCausesTest extends SharedRulesFixture {
         send(0, "db", AT_ONCE, "");
         fixture.acknowledge(1, fixture.alert("db").id(), null);
         send(2, "site", AT_ONCE, "db-1");
-        Life site = fixture.life(fixture.alert("site").id());
+        StoredAlert site = fixture.life(fixture.alert("site").id());
         Suppression guess = new Suppression(
                 Suppression.Kind.CONSEQUENCE,
                 fixture.alert("db").id(),
@@ -300,7 +300,7 @@ class LikelyCausesTest extends SharedRulesFixture {
                 Duration.ofMinutes(3),
                 true,
                 null);
-        Life former = new Life(
+        StoredAlert former = new StoredAlert(
                 site.alert().in(null).suppressed(guess),
                 site.tracking().withReceivers(Set.of(), Set.of(), Map.of()).with(GroupState.NONE),
                 site.because());

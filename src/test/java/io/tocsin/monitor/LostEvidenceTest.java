@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
 import io.tocsin.model.Severity;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,7 @@ class LostEvidenceTest extends SharedRulesFixture {
 
     private List<String> reasons() {
         return fixture.life(fixture.alert("x").id()).because().stream()
-                .map(Because::message)
+                .map(StoredFinding::message)
                 .toList();
     }
 

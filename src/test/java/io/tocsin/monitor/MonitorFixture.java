@@ -8,12 +8,9 @@ import io.tocsin.evaluate.TransientNodeSettings;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.CommandReader;
@@ -28,6 +25,9 @@ import io.tocsin.store.ClusterSnapshot;
 import io.tocsin.store.History;
 import io.tocsin.store.Store;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +53,7 @@ public final class MonitorFixture implements AutoCloseable {
     final List<Telemetry> derived = new ArrayList<>();
     final List<Step.RecoveryRun> recoveries = new ArrayList<>();
     private final Storage storage;
-    private final Map<String, Life> lives = new HashMap<>();
+    private final Map<String, StoredAlert> lives = new HashMap<>();
     private MonitorSettings settings;
     private RuleSet rules;
     private ClusterMonitor monitor;
@@ -153,7 +153,7 @@ public final class MonitorFixture implements AutoCloseable {
 
         @Override
         public List<Alert> open() {
-            return store.snapshot().open().stream().map(Life::alert).toList();
+            return store.snapshot().open().stream().map(StoredAlert::alert).toList();
         }
     }
 
@@ -191,7 +191,7 @@ public final class MonitorFixture implements AutoCloseable {
         commitStep();
     }
 
-    private boolean rulesChanged(Life life) {
+    private boolean rulesChanged(StoredAlert life) {
         return !life.alert().ruleHash().equals(rules.hash());
     }
 
@@ -396,12 +396,12 @@ public final class MonitorFixture implements AutoCloseable {
     }
 
     /** An alert as last stored, open or resolved. */
-    public Life life(String alertId) {
+    public StoredAlert life(String alertId) {
         return lives.get(alertId);
     }
 
     /** The resolved alerts as last stored. */
-    List<Life> resolved() {
+    List<StoredAlert> resolved() {
         return lives.values().stream()
                 .filter(life -> life.alert().state() == AlertState.RESOLVED)
                 .toList();

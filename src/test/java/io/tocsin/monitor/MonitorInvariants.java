@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Escalation;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.registry.Step;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -184,7 +184,7 @@ final class MonitorInvariants {
     private static void missingReadingsResolveNothing(MonitorFixture fixture) {
         for (Step.Changed change : fixture.changes) {
             Transition transition = change.transition();
-            if (transition.kind() == ChangeKind.RESOLVED && transition.cause() != Cause.COMMAND) {
+            if (transition.kind() == ChangeKind.RESOLVED && transition.cause() != TransitionCause.COMMAND) {
                 boolean gaveUp = transition.detail().startsWith("no news since stale_after");
                 boolean quiet = transition.detail().startsWith("back to normal for ");
                 Suppression last = change.alert().suppression();
@@ -192,12 +192,12 @@ final class MonitorInvariants {
                 boolean flapped = last != null
                         && last.kind() == Suppression.Kind.FLAPPING
                         && transition.detail().equals("back to normal");
-                boolean rulesChanged = fixture.reloaded() && transition.cause() == Cause.RULES;
+                boolean rulesChanged = fixture.reloaded() && transition.cause() == TransitionCause.RULES;
                 assertThat(gaveUp
                                 || rulesChanged && transition.detail().equals("policy changed")
-                                || (quiet || flapped) && transition.cause() == Cause.RESTORE
-                                || transition.cause() == Cause.READING
-                                || transition.cause() == Cause.DEADLINE)
+                                || (quiet || flapped) && transition.cause() == TransitionCause.RESTORE
+                                || transition.cause() == TransitionCause.READING
+                                || transition.cause() == TransitionCause.DEADLINE)
                         .as("%s", change)
                         .isTrue();
             }

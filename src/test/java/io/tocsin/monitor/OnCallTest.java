@@ -3,18 +3,18 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Head;
-import io.tocsin.model.Notification;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
-import io.tocsin.model.Takeover;
-import io.tocsin.model.Transition;
 import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.recipients.RotaOverride;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.Transition;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -36,11 +36,11 @@ class OnCallTest extends SharedRulesFixture {
         return shipped();
     }
 
-    private static Recipients onCall(Takeover... takeovers) {
+    private static Recipients onCall(RotaOverride... takeovers) {
         return onCall(MIDNIGHT_TO_MIDNIGHT, NOT_YET, takeovers);
     }
 
-    private static Recipients onCall(Layer oncall, Layer manager, Takeover... takeovers) {
+    private static Recipients onCall(Layer oncall, Layer manager, RotaOverride... takeovers) {
         return new Recipients(
                 Set.of("log", "ann-phone", "ann-mail", "bob-phone", "eve"),
                 OnCallFixtures.onCallSettings(
@@ -58,8 +58,8 @@ class OnCallTest extends SharedRulesFixture {
                 List.of(takeovers));
     }
 
-    private static Takeover bobFrom(double second) {
-        return new Takeover(
+    private static RotaOverride bobFrom(double second) {
+        return new RotaOverride(
                 "1",
                 "oncall",
                 "bob",

@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Silence;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
 import java.time.Duration;
 import java.util.List;

@@ -4,16 +4,16 @@ import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.GroupLink;
 import io.tocsin.model.Head;
 import io.tocsin.model.Incident;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Metric;
 import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.Transition;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.Transition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

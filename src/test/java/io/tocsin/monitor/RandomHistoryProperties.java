@@ -6,14 +6,14 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.store.SqlStore;
 import io.tocsin.store.StoreSettings;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.TransitionCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,7 +154,7 @@ class RandomHistoryProperties {
                     && change.transition().kind() == ChangeKind.RESOLVED
                     && change.transition().detail().startsWith("back to normal")) {
                 // a deadline runs before telemetry of the same instant
-                int acts = change.transition().cause() == Cause.DEADLINE ? act : act + 1;
+                int acts = change.transition().cause() == TransitionCause.DEADLINE ? act : act + 1;
                 Integer last = history.lastReadings(acts).get(series.getKey());
                 assertThat(series.getValue().test(last))
                         .as("%s although its last reading was %s", change, last)

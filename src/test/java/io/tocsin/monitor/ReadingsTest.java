@@ -13,7 +13,6 @@ import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.LatencyMetric;
-import io.tocsin.model.Life;
 import io.tocsin.model.Percentile;
 import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceType;
@@ -21,6 +20,7 @@ import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.monitor.evidence.AlertEvidence;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,7 +72,7 @@ class ReadingsTest extends SharedRulesFixture {
         fixture.put(50, ill);
         fixture.put(60, component("n1", "store", 60, HealthStatus.HEALTHY));
         fixture.advance(80);
-        List<Life> ended = new ArrayList<>(fixture.resolved());
+        List<StoredAlert> ended = new ArrayList<>(fixture.resolved());
         assertThat(ended).hasSize(2);
 
         assertThat(AlertEvidence.withoutCleared(List.of(ill), ended)).isEmpty();

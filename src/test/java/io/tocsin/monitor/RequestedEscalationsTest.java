@@ -2,9 +2,9 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.Life;
-import io.tocsin.model.WayKind;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.tracking.StoredAlert;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,7 @@ class RequestedEscalationsTest extends RotaFixture {
         return fixture.command(minute * 60, command.json()).reason();
     }
 
-    private Life life() {
+    private StoredAlert life() {
         return fixture.monitor().registry().life(fixture.alert("load").id());
     }
 
@@ -37,7 +37,7 @@ class RequestedEscalationsTest extends RotaFixture {
         start(SHIPPED, List.of("ann"));
         put(0, "load", "n1", "db", CRITICAL);
         at(7);
-        Life before = life();
+        StoredAlert before = life();
         assertThat(ask(7, "load", "ann", null)).isEqualTo("there is no one else to escalate to");
         assertThat(life()).isEqualTo(before);
         assertThat(due(14.9)).isEmpty();
@@ -70,7 +70,7 @@ class RequestedEscalationsTest extends RotaFixture {
         put(0, "load", "n1", "db", CRITICAL);
         assertThat(ask(4, "load", "ann", null)).isNull();
         due(8);
-        fail(8, "bob", WayKind.SMS, WayKind.CALL);
+        fail(8, "bob", ContactMethodKind.SMS, ContactMethodKind.CALL);
         assertThat(due(30))
                 .containsExactlyInAnyOrder("8 eve/sms ESCALATED", "11 eve/call ESCALATED", "8 chat ESCALATED");
     }
@@ -99,7 +99,7 @@ class RequestedEscalationsTest extends RotaFixture {
     void nameThatLeadsToNoOneIsRefused() {
         start(NEVER, THREE, "kim");
         put(0, "load", "n1", "db", CRITICAL);
-        fail(1, "kim", WayKind.SMS, WayKind.CALL);
+        fail(1, "kim", ContactMethodKind.SMS, ContactMethodKind.CALL);
         assertThat(ask(2, "load", "ann", "oncal")).contains("there is no rota or person oncal", "oncall");
         assertThat(ask(2, "load", "ann", "kim")).startsWith("kim cannot be reached (kim/sms is refused");
         assertThat(ask(2, "load", "ann", "oncall")).startsWith("oncall (ann) leads to no one else");

@@ -1,8 +1,5 @@
 package io.tocsin.monitor;
 
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Takeover;
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Contact;
@@ -10,6 +7,9 @@ import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.StoredWays;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.recipients.RotaOverride;
+import io.tocsin.tracking.NotificationState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -46,7 +46,7 @@ abstract class RotaFixture extends SchedulesFixture {
         for (String name : names) {
             contacts.put(name, contacts(name));
             contacts(name).forEach(one -> receivers.add(one.receiver()));
-            Set<WayKind> ways = Set.of(WayKind.SMS, WayKind.CALL);
+            Set<ContactMethodKind> ways = Set.of(ContactMethodKind.SMS, ContactMethodKind.CALL);
             people.put(name, OnCallFixtures.personSettings(NUMBER, contacts(name), null, ZoneOffset.UTC, ways));
         }
         LocalDateTime first = LocalDateTime.ofInstant(MonitorFixture.START, ZoneOffset.UTC);
@@ -63,10 +63,10 @@ abstract class RotaFixture extends SchedulesFixture {
     }
 
     /** From a minute on, exactly these ways of a person are reported as failing. */
-    void fail(double minute, String person, WayKind... ways) {
+    void fail(double minute, String person, ContactMethodKind... ways) {
         double second = at(minute);
         StoredWays stored = StoredWays.NONE;
-        for (WayKind way : ways) {
+        for (ContactMethodKind way : ways) {
             stored = stored.with(way, new StoredWays.Report("is refused", NUMBER));
         }
         onCall.put(person, stored);
@@ -77,7 +77,8 @@ abstract class RotaFixture extends SchedulesFixture {
         double second = at(minute);
         Instant now = MonitorFixture.at(second);
         onCall.put(
-                List.of(new Takeover(person + minute, "oncall", person, now, now.plusSeconds(7200), person, now)), now);
+                List.of(new RotaOverride(person + minute, "oncall", person, now, now.plusSeconds(7200), person, now)),
+                now);
         changed(second);
     }
 

@@ -3,11 +3,11 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.ChangeKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,14 +2,14 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.bus.LifeJson;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Tracking;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -103,8 +103,9 @@ class RowDelaysTest extends SchedulesFixture {
         put(0, "app", "n1", "db", WARNING);
         put(3, "app", "n1", "db", CRITICAL);
         ack(4, "app", "ann", null, Duration.ofMinutes(2));
-        Tracking tracking = fixture.life(fixture.alert("app").id()).tracking();
-        assertThat(new LifeJson().tracking(new LifeJson().tracking(tracking))).isEqualTo(tracking);
+        LifecycleState tracking = fixture.life(fixture.alert("app").id()).tracking();
+        assertThat(new StoredAlertJson().tracking(new StoredAlertJson().tracking(tracking)))
+                .isEqualTo(tracking);
         fixture.reload(at(7), with(table.replace("pager", "phone").replace("chat", "room")));
         assertThat(sent(60)).containsExactly("10 room FIRED app", "13 phone FIRED app");
     }
@@ -122,8 +123,9 @@ class RowDelaysTest extends SchedulesFixture {
     void delayOutlastsARestartAReloadAndAJumpOfTheClock() {
         start(PAGER, "pager");
         put(0, "app", "n1", "db", CRITICAL);
-        Tracking tracking = fixture.life(fixture.alert("app").id()).tracking();
-        assertThat(new LifeJson().tracking(new LifeJson().tracking(tracking))).isEqualTo(tracking);
+        LifecycleState tracking = fixture.life(fixture.alert("app").id()).tracking();
+        assertThat(new StoredAlertJson().tracking(new StoredAlertJson().tracking(tracking)))
+                .isEqualTo(tracking);
         fixture.restart(at(3));
         fixture.reload(at(5), with(HEAD + "team=web,,,slack,,,\nteam=db,,,pager,10m,never,\n"));
         fixture.jumpClock(at(6), 66 * 60, 3600);

@@ -2,11 +2,11 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.bus.LifeJson;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.json.StoredAlertJson;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -175,11 +175,11 @@ class RowSchedulesTest extends SchedulesFixture {
         start(HEAD + "team=db,,chat,ann after 3m every 20m,yes\nteam=db,,chat,bob after 6m; boss after 15m,\n", "chat");
         put(0, "app", "n1", "db", CRITICAL);
         sent(10);
-        Life life = fixture.life(fixture.alert("app").id());
-        LifeJson json = new LifeJson();
+        StoredAlert life = fixture.life(fixture.alert("app").id());
+        StoredAlertJson json = new StoredAlertJson();
         JsonObject tracking = new JsonObject(json.tracking(life.tracking()));
         assertThat(tracking.remove("schedule")).isNotNull();
-        Life stored = new Life(life.alert(), json.tracking(tracking.encode()), life.because());
+        StoredAlert stored = new StoredAlert(life.alert(), json.tracking(tracking.encode()), life.because());
         fixture.store(StoreFixtures.transaction(
                 "default",
                 fixture.monitor().epoch(),

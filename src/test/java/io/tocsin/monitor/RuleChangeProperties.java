@@ -6,12 +6,12 @@ import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.monitor.RandomHistory.Pause;
 import io.tocsin.monitor.RandomHistory.Reports;
 import io.tocsin.monitor.RandomHistory.Series;
 import io.tocsin.monitor.registry.Step;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.TransitionCause;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -143,7 +143,7 @@ class RuleChangeProperties {
                                     .filteredOn(change -> !flapped.contains(
                                             change.transition().alertId()))
                                     .filteredOn(change -> !expiredAfterItsFall(change, changes))
-                                    .allMatch(change -> change.transition().cause() == Cause.RULES
+                                    .allMatch(change -> change.transition().cause() == TransitionCause.RULES
                                             || change.transition().kind() == ChangeKind.ESCALATED)
                                     .filteredOn(change -> change.transition().kind() == ChangeKind.RESOLVED)
                                     .allMatch(change ->
@@ -159,7 +159,7 @@ class RuleChangeProperties {
      * warning, the fall has the reload as its cause, and the end that follows has the lack of news.
      */
     private static boolean expiredAfterItsFall(Step.Changed change, List<Step.Changed> ofTheReload) {
-        return change.transition().cause() == Cause.EXPIRY
+        return change.transition().cause() == TransitionCause.EXPIRY
                 && change.transition().kind() == ChangeKind.RESOLVED
                 && ofTheReload.stream()
                         .anyMatch(fall -> fall.transition().kind() == ChangeKind.FELL

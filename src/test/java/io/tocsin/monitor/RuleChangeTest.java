@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.TransitionCause;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +123,7 @@ class RuleChangeTest {
         assertThat(fixture.alerts()).hasSize(1).allMatch(alert -> before.get(alert.id()) == alert.revision());
         assertThat(fixture.alert("memory_usage").subject()).isEqualTo("n2");
         assertThat(last("memory_usage").detail()).isEqualTo("policy changed");
-        assertThat(last("memory_usage").cause()).isEqualTo(Cause.RULES);
+        assertThat(last("memory_usage").cause()).isEqualTo(TransitionCause.RULES);
         assertThat(fixture.notified("memory_usage")).containsExactly("log FIRED", "log FIRED", "log RESOLVED");
     }
 
@@ -145,7 +145,7 @@ class RuleChangeTest {
         assertThat(fixture.alert("memory_usage").stale()).isTrue();
         reload(70, replace("usagePercent > 95)", "usagePercent > 97)"));
         assertThat(fixture.alert("memory_usage").severity()).isEqualTo(Severity.WARNING);
-        assertThat(last("memory_usage").cause()).isEqualTo(Cause.RULES);
+        assertThat(last("memory_usage").cause()).isEqualTo(TransitionCause.RULES);
         reload(80, text -> text);
         assertThat(fixture.alert("memory_usage").state()).isEqualTo(AlertState.FIRING);
     }

@@ -14,7 +14,6 @@ import io.tocsin.evaluate.TransientNodeSettings;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Budget;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
@@ -32,6 +31,7 @@ import io.tocsin.model.Timing;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.responses.CommandResult;
+import io.tocsin.sources.HeapBudget;
 import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.Transaction;
 import java.time.Duration;
@@ -224,7 +224,7 @@ class SeriesIdentityTest extends SharedRulesFixture {
     void alertStaysOpenWhileThereIsNoMemoryForTheSeriesThatContinuesIt() {
         AtomicBoolean memoryLow = new AtomicBoolean();
         fixture.close();
-        fixture = new MonitorFixture(rules, new SeriesLimit(1000, new Budget(1 << 20, 0, memoryLow::get)));
+        fixture = new MonitorFixture(rules, new SeriesLimit(1000, new HeapBudget(1 << 20, 0, memoryLow::get)));
         fixture.put(0, ofVersion("1", 0, 900, Set.of()));
         String id = fixture.alert("slow").id();
         fixture.acknowledge(1, id, null);
@@ -329,7 +329,7 @@ class SeriesIdentityTest extends SharedRulesFixture {
     void endOfAnAlertOfAnotherSystemCountsWithoutMemoryForItsSeries() {
         AtomicBoolean memoryLow = new AtomicBoolean();
         fixture.close();
-        fixture = new MonitorFixture(rules, new SeriesLimit(1000, new Budget(1 << 20, 0, memoryLow::get)));
+        fixture = new MonitorFixture(rules, new SeriesLimit(1000, new HeapBudget(1 << 20, 0, memoryLow::get)));
         fixture.put(0, raid(head("n1", 0, Map.of()), false));
         memoryLow.set(true);
         fixture.restart(10);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.model.Budget;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
@@ -14,6 +13,7 @@ import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
+import io.tocsin.sources.HeapBudget;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class SeriesRoomTest extends SharedRulesFixture {
     private static final int BYTES = 3_000_000;
 
-    private Budget budget;
+    private HeapBudget budget;
 
     @Override
     public RuleSet rules() throws Exception {
@@ -54,7 +54,7 @@ class SeriesRoomTest extends SharedRulesFixture {
 
     private void limit(int series) {
         fixture.close();
-        budget = new Budget(BYTES, BYTES / 16, () -> false);
+        budget = new HeapBudget(BYTES, BYTES / 16, () -> false);
         fixture = new MonitorFixture(rules, new SeriesLimit(series, budget));
     }
 
@@ -77,7 +77,7 @@ class SeriesRoomTest extends SharedRulesFixture {
         return fixture.monitor().refused().size();
     }
 
-    private List<Budget.Refusal> refusals() {
+    private List<HeapBudget.Refusal> refusals() {
         return budget.drainRefusals().stream().map(Map.Entry::getValue).toList();
     }
 
@@ -86,7 +86,7 @@ class SeriesRoomTest extends SharedRulesFixture {
         assertThat(put(0, 400, i -> posted("Slow", Severity.WARNING, "r" + i, 0, 2000)))
                 .isBetween(200, 250);
         assertThat(refusals())
-                .containsExactly(new Budget.Refusal("new alerts Slow from prometheus-1:9090", null, false));
+                .containsExactly(new HeapBudget.Refusal("new alerts Slow from prometheus-1:9090", null, false));
         assertThat(put(1, 1, i -> posted("Other", Severity.WARNING, "n1", 1, 100)))
                 .isZero();
         int open = fixture.alerts().size();
@@ -110,7 +110,7 @@ class SeriesRoomTest extends SharedRulesFixture {
 
         assertThat(put(1, 300, i -> posted("InstanceDown", Severity.CRITICAL, "m" + i, 1, 200)))
                 .isPositive();
-        assertThat(refusals()).singleElement().matches(Budget.Refusal::critical);
+        assertThat(refusals()).singleElement().matches(HeapBudget.Refusal::critical);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.tocsin.monitor;
 
-import static io.tocsin.model.WayKind.CALL;
-import static io.tocsin.model.WayKind.SMS;
+import static io.tocsin.recipients.ContactMethodKind.CALL;
+import static io.tocsin.recipients.ContactMethodKind.SMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.Severity;

@@ -5,15 +5,15 @@ import static io.tocsin.monitor.SampleTelemetry.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Silence;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.silence.MaintenanceSettings;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.NotificationState;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalTime;

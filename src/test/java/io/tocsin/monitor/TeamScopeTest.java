@@ -3,11 +3,8 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.Failure;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Incident;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Silence;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.port.Command;
@@ -18,8 +15,11 @@ import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.AccountScope;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -273,7 +273,7 @@ class TeamScopeTest extends SchedulesFixture {
     void teamsThatKnowACauseAreToldOnceOfItsSilenceAndNotifiedWhenThatEnds() {
         switchFails("shop", "db");
         netSilences(2, "node=sw1");
-        assertThat(fixture.notifications).isNotEmpty().allMatch(Suppression::isSilenceNotice);
+        assertThat(fixture.notifications).isNotEmpty().allMatch(Notification::isSilenceNotice);
         fixture.restart(at(3));
         put(4, "server", "db-2", "db", CRITICAL);
         put(5, "server", "db-3", "db", WARNING);
@@ -298,7 +298,7 @@ class TeamScopeTest extends SchedulesFixture {
             put(minute, "server", "shop-1", "shop", minute % 2 == 0 ? CRITICAL : 0);
         }
         assertThat(fixture.notifications)
-                .filteredOn(Suppression::isSilenceNotice)
+                .filteredOn(Notification::isSilenceNotice)
                 .allMatch(one -> ChangeFilter.MESSAGES.skips(one, "unknown").isEmpty());
         assertThat(sent(59)).containsExactly("1 db ACKNOWLEDGED switch", "2 shop ACKNOWLEDGED switch");
     }
@@ -314,7 +314,7 @@ class TeamScopeTest extends SchedulesFixture {
         assertThat(fixture.notifications)
                 .filteredOn(one -> one.receiver().equals("db") && one.state() != NotificationState.SKIPPED)
                 .singleElement()
-                .matches(one -> Incident.isTaken(one)
+                .matches(one -> one.isTaken()
                         && ChangeFilter.PAGERDUTY.skips(one, "unknown").isEmpty());
         put(9, "server", "db-1", "db", 0);
         put(9, "server", "db-2", "db", 0);

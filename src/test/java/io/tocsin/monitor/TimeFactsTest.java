@@ -3,9 +3,9 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.model.Cause;
 import io.tocsin.model.Recurrence;
 import io.tocsin.model.TimeOfDay;
+import io.tocsin.tracking.TransitionCause;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +59,7 @@ class TimeFactsTest extends SharedRulesFixture {
         assertThat(fixture.isOpen("x_by_day")).isTrue();
         fixture.advance(18 * HOUR);
         assertThat(fixture.kinds("x_by_day")).containsExactly("FIRED", "RESOLVED");
-        assertThat(fixture.transitions("x_by_day").get(1).cause()).isEqualTo(Cause.READING);
+        assertThat(fixture.transitions("x_by_day").get(1).cause()).isEqualTo(TransitionCause.READING);
     }
 
     @Test

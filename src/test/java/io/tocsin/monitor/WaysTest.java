@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Head;
-import io.tocsin.model.Notification;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
-import io.tocsin.model.Takeover;
-import io.tocsin.model.WayKind;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.PortFixtures;
 import io.tocsin.oncall.OnCallFixtures;
@@ -18,6 +15,9 @@ import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.recipients.RotaOverride;
+import io.tocsin.tracking.Notification;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -65,7 +65,8 @@ class WaysTest extends SharedRulesFixture {
         }
         Set<String> receivers = new HashSet<>();
         contacts.keySet()
-                .forEach(name -> Stream.of(WayKind.values()).forEach(way -> receivers.add(way.receiver(name))));
+                .forEach(name ->
+                        Stream.of(ContactMethodKind.values()).forEach(way -> receivers.add(way.receiver(name))));
         PersonSettings person =
                 OnCallFixtures.personSettings(null, contacts.get("ann"), quiet, ZoneOffset.UTC, Set.of());
         return new Recipients(
@@ -87,7 +88,7 @@ class WaysTest extends SharedRulesFixture {
                         .collect(Collectors.toSet()),
                 OnCallFixtures.onCallSettings(
                         Map.of(), contacts, Map.of("ann", new Rota("ann", ZoneOffset.UTC, List.of(layer)))),
-                List.of(new Takeover("t", "ann", "eve", start, MonitorFixture.at(1000), "eve", start)));
+                List.of(new RotaOverride("t", "ann", "eve", start, MonitorFixture.at(1000), "eve", start)));
     }
 
     private static List<Contact> ways(String person, String text) {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.tocsin.bus.AlertJson;
-import io.tocsin.bus.LifeJson;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.parse.RuleProblems;
@@ -15,13 +14,14 @@ import io.tocsin.evaluate.why.Explanation;
 import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.CounterStep;
 import io.tocsin.model.Head;
-import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Total;
 import io.tocsin.model.Window;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.json.StoredAlertJson;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -307,7 +307,7 @@ class WindowRulesTest {
         assertThat(monitor.alert("errors").subject()).isEqualTo("http_per_second{service=api}");
         assertThat(monitor.alert("errors").labels()).isEqualTo(Map.of("service", "api"));
 
-        Life life = monitor.life(monitor.alert("errors").id());
+        StoredAlert life = monitor.life(monitor.alert("errors").id());
         Total errors = (Total) life.because().get(0).facts().get(0);
         assertThat(errors.contributors().keySet())
                 .containsExactly(
@@ -315,7 +315,7 @@ class WindowRulesTest {
         JsonObject shown = AlertJson.fact(errors);
         assertThat(shown.getString("type")).as("as earlier releases read it").isEqualTo("value");
         assertThat(shown.getString("text")).contains("increase 25; most from p2/");
-        LifeJson json = new LifeJson();
+        StoredAlertJson json = new StoredAlertJson();
         assertThat(json.because(json.because(life.because()))).isEqualTo(life.because());
     }
 

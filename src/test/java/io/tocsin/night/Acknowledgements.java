@@ -1,11 +1,11 @@
 package io.tocsin.night;
 
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.Acknowledgement;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Sight;
+import io.tocsin.tracking.ChangeKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

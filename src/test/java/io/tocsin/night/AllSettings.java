@@ -1,6 +1,6 @@
 package io.tocsin.night;
 
-import io.tocsin.model.WayKind;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,8 +49,10 @@ final class AllSettings {
     }
 
     private void useWays(String person) {
-        WayKind first = any(List.of(WayKind.PUSH, WayKind.SMS));
-        WayKind second = first == WayKind.PUSH && random.nextBoolean() ? WayKind.SMS : WayKind.CALL;
+        ContactMethodKind first = any(List.of(ContactMethodKind.PUSH, ContactMethodKind.SMS));
+        ContactMethodKind second = first == ContactMethodKind.PUSH && random.nextBoolean()
+                ? ContactMethodKind.SMS
+                : ContactMethodKind.CALL;
         replace(Installation.phone(person), first.receiver(person));
         replace(Installation.call(person), second.receiver(person));
     }

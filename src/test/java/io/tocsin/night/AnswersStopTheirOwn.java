@@ -1,10 +1,10 @@
 package io.tocsin.night;
 
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Suppression;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
+import io.tocsin.tracking.ChangeKind;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.tocsin.night;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.util.Optional;
 
 /** Whoever is asked to take an alert over gets an escalation, also if the alert was acknowledged. */

@@ -1,12 +1,12 @@
 package io.tocsin.night;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.simulate.SimulatedDispatcher;
 import io.tocsin.store.outbox.Outcome;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -39,7 +39,7 @@ final class Dispatcher {
     private record Request(Notification notification, Instant ends, boolean fails) {}
 
     /** @param stored the alerts as they were committed last, by id */
-    Dispatcher(String receiver, Night night, Transcript transcript, Map<String, Life> stored) {
+    Dispatcher(String receiver, Night night, Transcript transcript, Map<String, StoredAlert> stored) {
         this.receiver = receiver;
         this.night = night;
         this.transcript = transcript;

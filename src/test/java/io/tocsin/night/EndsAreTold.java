@@ -1,9 +1,9 @@
 package io.tocsin.night;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.WayKind;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.tracking.ChangeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,8 +40,8 @@ final class EndsAreTold implements Invariant {
     }
 
     private static boolean isSpared(Manual manual, Message call) {
-        return WayKind.of(call.receiver())
-                .filter(way -> way == WayKind.CALL || shiftEnds(manual, call))
+        return ContactMethodKind.of(call.receiver())
+                .filter(way -> way == ContactMethodKind.CALL || shiftEnds(manual, call))
                 .isPresent();
     }
 

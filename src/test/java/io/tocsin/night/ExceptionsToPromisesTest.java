@@ -5,9 +5,9 @@ import static io.tocsin.night.ThreePromises.NOT_SHOWN;
 import static io.tocsin.night.ThreePromises.UNTOLD;
 
 import io.tocsin.Slow;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.night.Chains.Layer;
 import io.tocsin.night.Transcript.Message;
+import io.tocsin.tracking.ChangeKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

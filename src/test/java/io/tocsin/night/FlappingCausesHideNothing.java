@@ -2,10 +2,10 @@ package io.tocsin.night;
 
 import static io.tocsin.night.Span.MINUTE;
 
-import io.tocsin.model.ChangeKind;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
+import io.tocsin.tracking.ChangeKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

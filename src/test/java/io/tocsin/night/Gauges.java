@@ -2,7 +2,7 @@ package io.tocsin.night;
 
 import io.tocsin.model.Head;
 import io.tocsin.model.Reading;
-import io.tocsin.model.SeriesEnd;
+import io.tocsin.sources.SeriesEnd;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

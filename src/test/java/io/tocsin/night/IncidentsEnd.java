@@ -1,7 +1,7 @@
 package io.tocsin.night;
 
-import io.tocsin.model.ChangeKind;
 import io.tocsin.night.Transcript.Message;
+import io.tocsin.tracking.ChangeKind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

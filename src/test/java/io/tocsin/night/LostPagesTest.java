@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.KeptRules;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.night.Chains.Layer;
 import io.tocsin.night.Installation.Node;
+import io.tocsin.tracking.ChangeKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

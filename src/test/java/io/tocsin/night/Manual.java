@@ -2,9 +2,9 @@ package io.tocsin.night;
 
 import static io.tocsin.night.Span.MINUTE;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.NotificationState;
 import io.tocsin.night.Transcript.History;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.NotificationState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -7,16 +7,16 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.ExternalAlert;
-import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.night.Transcript.History;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -40,7 +40,7 @@ final class NightRun {
     private final ClusterSimulator simulator;
     private final Responders responders;
     private final Transcript transcript = new Transcript();
-    private final Map<String, Life> stored = new HashMap<>();
+    private final Map<String, StoredAlert> stored = new HashMap<>();
     private final Map<String, Dispatcher> dispatchers = new TreeMap<>();
 
     /** When something is sent or done. */

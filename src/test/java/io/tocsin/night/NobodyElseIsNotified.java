@@ -1,9 +1,9 @@
 package io.tocsin.night;
 
-import io.tocsin.model.ChangeKind;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
+import io.tocsin.tracking.ChangeKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -232,7 +232,7 @@ final class NobodyElseIsNotified implements Invariant {
     static boolean isRelease(Message call) {
         History alert = call.alert();
         int at = call.decidedAt();
-        return io.tocsin.model.Reason.heldBack(call.sent().reason())
+        return io.tocsin.tracking.ChangeReason.heldBack(call.sent().reason())
                 || alert.at(at - 1).suppression() != null
                         && (alert.at(at).suppression() == null || alert.flaps(at) && !alert.flaps(at - 1));
     }

@@ -2,10 +2,10 @@ package io.tocsin.night;
 
 import static io.tocsin.night.ThreePromises.PATIENCE;
 
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Suppression;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
+import io.tocsin.tracking.ChangeKind;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -3,14 +3,10 @@ package io.tocsin.night;
 import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Head;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Silence;
-import io.tocsin.model.Takeover;
 import io.tocsin.model.Topology;
-import io.tocsin.model.WayKind;
-import io.tocsin.model.WeekTime;
 import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.monitor.notifications.OutputSettings;
@@ -22,7 +18,11 @@ import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.StoredWays;
+import io.tocsin.platform.time.WeekTime;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.recipients.RotaOverride;
 import io.tocsin.silence.MaintenanceSettings;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
 import io.vertx.core.json.JsonObject;
 import java.time.DayOfWeek;
@@ -54,7 +54,7 @@ final class ProductSettings {
     private final Installation installation;
     private final List<Absence> absences = new ArrayList<>();
     private final List<Silence> silences = new ArrayList<>();
-    private final List<Takeover> takeovers = new ArrayList<>();
+    private final List<RotaOverride> takeovers = new ArrayList<>();
 
     /** By person and receiver, each contact method as it is written in the configuration. */
     private final Map<String, Map<String, String>> methods = new HashMap<>();
@@ -70,7 +70,7 @@ final class ProductSettings {
         this.receivers = installation.receivers();
         Set<String> withPhone = new HashSet<>(installation.people());
         for (Event.ContactMethod method : night.all(Event.ContactMethod.class)) {
-            if (WayKind.isWay(method.receiver())) {
+            if (ContactMethodKind.isWay(method.receiver())) {
                 receivers.add(method.receiver());
                 withPhone.remove(method.person());
             }
@@ -122,7 +122,7 @@ final class ProductSettings {
     void add(Event.Takeover shift) {
         Instant from = Span.instant(shift.span().from());
         Instant until = Span.instant(shift.span().until());
-        takeovers.add(new Takeover(
+        takeovers.add(new RotaOverride(
                 "takeover " + (takeovers.size() + 1), shift.rota(), shift.person(), from, until, shift.person(), from));
     }
 
@@ -194,16 +194,16 @@ final class ProductSettings {
             PersonSettings.QuietHours quiet = quietHours.containsKey(person)
                     ? PersonSettings.QuietHours.parse(quietHours.get(person), zone(person))
                     : null;
-            Set<WayKind> ways = EnumSet.noneOf(WayKind.class);
+            Set<ContactMethodKind> ways = EnumSet.noneOf(ContactMethodKind.class);
             methods.get(person)
                     .keySet()
-                    .forEach(receiver -> WayKind.of(receiver).ifPresent(ways::add));
+                    .forEach(receiver -> ContactMethodKind.of(receiver).ifPresent(ways::add));
             entries.put(
                     person,
                     OnCallFixtures.personSettings(
                             ways.isEmpty() ? null : NUMBER, people.get(person), quiet, zone(person), ways));
-            if (ways.contains(WayKind.PUSH)) {
-                stored.put(person, StoredWays.NONE.with(WayKind.PUSH, new StoredWays.Report(null, null)));
+            if (ways.contains(ContactMethodKind.PUSH)) {
+                stored.put(person, StoredWays.NONE.with(ContactMethodKind.PUSH, new StoredWays.Report(null, null)));
             }
         }
         for (String receiver : failing) {
@@ -294,13 +294,15 @@ final class ProductSettings {
     private JsonObject declaration(String person) {
         Collection<String> all = methods.get(person).values();
         List<String> ways = all.stream()
-                .filter(WayKind::isWay)
+                .filter(ContactMethodKind::isWay)
                 .map(text -> text.substring(person.length() + 1))
                 .toList();
         JsonObject entry = new JsonObject()
                 .put(
                         "receivers",
-                        all.stream().filter(text -> !WayKind.isWay(text)).toList());
+                        all.stream()
+                                .filter(text -> !ContactMethodKind.isWay(text))
+                                .toList());
         if (!ways.isEmpty()) {
             entry.put("phone", NUMBER).put("ways", ways);
         }

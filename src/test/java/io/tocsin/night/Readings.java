@@ -1,7 +1,7 @@
 package io.tocsin.night;
 
-import io.tocsin.model.ChangeKind;
 import io.tocsin.night.Transcript.History;
+import io.tocsin.tracking.ChangeKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,7 @@
 package io.tocsin.night;
 
-import io.tocsin.model.ChangeKind;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Incident;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.port.Command;
@@ -13,6 +12,7 @@ import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
 import io.tocsin.night.Transcript.Sight;
 import io.tocsin.silence.AccountScope;
+import io.tocsin.tracking.ChangeKind;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;

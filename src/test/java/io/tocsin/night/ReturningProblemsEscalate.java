@@ -2,11 +2,11 @@ package io.tocsin.night;
 
 import static io.tocsin.night.ThreePromises.PATIENCE;
 
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Suppression;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
+import io.tocsin.tracking.ChangeKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.tocsin.night;
 
-import io.tocsin.model.ChangeKind;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
+import io.tocsin.tracking.ChangeKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.tocsin.night;
 
-import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
 import io.tocsin.monitor.simulate.PlannedNotifications;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ final class ScenarioText {
     /** The notifications that a scenario compares, from the first to the last second of a span. */
     private static List<Notification> planned(Transcript transcript, Span span) {
         return transcript.planned.stream()
-                .filter(one -> PlannedNotifications.includes(one) && one.reason() != Reason.CONSEQUENCES)
+                .filter(one -> PlannedNotifications.includes(one) && one.reason() != ChangeReason.CONSEQUENCES)
                 .filter(one -> new Span(span.from(), span.until() + 1).contains(Span.second(one.createdAt())))
                 .toList();
     }

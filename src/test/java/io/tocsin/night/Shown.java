@@ -1,12 +1,12 @@
 package io.tocsin.night;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Outage;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
 import io.tocsin.night.Transcript.Sight;
+import io.tocsin.tracking.ChangeKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;

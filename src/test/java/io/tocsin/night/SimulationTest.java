@@ -7,9 +7,9 @@ import io.tocsin.cli.CapturedTerminal;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.rules.test.TestRun;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.WayKind;
 import io.tocsin.night.Transcript.Message;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.tracking.ChangeKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -207,16 +207,16 @@ class SimulationTest {
 
     @Test
     void nightsWithAllSettingsUseEachWayAndCanBeWrittenAsScenarios() throws Exception {
-        Set<WayKind> used = new HashSet<>();
+        Set<ContactMethodKind> used = new HashSet<>();
         for (long seed = 1; seed <= 15; seed++) {
             Night night = AllSettings.night(seed);
             Transcript played = NightRun.play(night, rules);
-            played.messages.forEach(one -> WayKind.of(one.receiver()).ifPresent(used::add));
+            played.messages.forEach(one -> ContactMethodKind.of(one.receiver()).ifPresent(used::add));
             write(seed, ScenarioText.asPlayed(night, played));
         }
         CapturedTerminal terminal = new CapturedTerminal();
 
-        assertThat(used).containsExactlyInAnyOrder(WayKind.values());
+        assertThat(used).containsExactlyInAnyOrder(ContactMethodKind.values());
         assertThat(test(terminal)).as(terminal::out).isZero();
     }
 

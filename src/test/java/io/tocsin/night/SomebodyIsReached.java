@@ -2,12 +2,12 @@ package io.tocsin.night;
 
 import static io.tocsin.night.ThreePromises.PATIENCE;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

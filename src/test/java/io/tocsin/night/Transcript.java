@@ -1,12 +1,12 @@
 package io.tocsin.night;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.GroupLink;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -116,7 +116,7 @@ final class Transcript {
             return change() != ChangeKind.ACKNOWLEDGED
                     && change() != ChangeKind.RESOLVED
                     && change() != ChangeKind.FELL
-                    && sent.reason() != Reason.CONSEQUENCES;
+                    && sent.reason() != ChangeReason.CONSEQUENCES;
         }
 
         /** Whether it says that it only repeats a contact method. */

@@ -2,8 +2,8 @@ package io.tocsin.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

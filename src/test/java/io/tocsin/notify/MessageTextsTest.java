@@ -10,14 +10,9 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.GroupLink;
 import io.tocsin.model.LimitType;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Resolution;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.log.LogSettings;
 import io.tocsin.notify.mail.MailSettings;
@@ -25,6 +20,11 @@ import io.tocsin.notify.pagerduty.PagerDutyFixtures;
 import io.tocsin.notify.slack.SlackFixtures;
 import io.tocsin.notify.template.WordingSettings;
 import io.tocsin.notify.webhook.WebhookFixtures;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
@@ -207,7 +207,7 @@ class MessageTextsTest {
         Receiver made =
                 TestReceivers.of(settings(receiver), ReceiverServices.of(ConnectFixtures.connector(vertx), () -> AT));
         assertThat(made.preview(likelyConsequence())).contains(high);
-        assertThat(made.preview(likelyConsequence().because(Reason.CONSEQUENCES)))
+        assertThat(made.preview(likelyConsequence().because(ChangeReason.CONSEQUENCES)))
                 .contains(low);
     }
 

@@ -6,14 +6,14 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.Severity;
 import io.tocsin.model.UnknownImpact;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -37,7 +37,7 @@ class NotificationTextTest {
                 .revision(1, AT);
     }
 
-    private static Notification notification(Alert alert, ChangeKind change, Reason reason, String detail) {
+    private static Notification notification(Alert alert, ChangeKind change, ChangeReason reason, String detail) {
         return new Notification(
                 alert,
                 "team",
@@ -261,14 +261,14 @@ class NotificationTextTest {
         Alert disk = alert("disk_usage", "n1", "/var is full").alert();
         String stands = " is over; the alert still stands";
         assertThat(shown(notification(
-                        disk, ChangeKind.FIRED, Reason.RELEASED, "InstanceDown n2{job=node, team=db}" + stands)))
+                        disk, ChangeKind.FIRED, ChangeReason.RELEASED, "InstanceDown n2{job=node, team=db}" + stands)))
                 .endsWith("\nStill failing after the end of InstanceDown on n2");
-        assertThat(shown(notification(disk, ChangeKind.FIRED, Reason.RELEASED, "node_silent n1" + stands)))
+        assertThat(shown(notification(disk, ChangeKind.FIRED, ChangeReason.RELEASED, "node_silent n1" + stands)))
                 .endsWith("\nStill failing after the end of node silent");
         assertThat(shown(notification(
                         disk, ChangeKind.FIRED, null, "InstanceDown n2{job=node, team=db} has not fired so far")))
                 .isEqualTo("n1: /var is full");
-        assertThat(shown(notification(disk, ChangeKind.FIRED, Reason.RELEASED, "silence by ann" + stands)))
+        assertThat(shown(notification(disk, ChangeKind.FIRED, ChangeReason.RELEASED, "silence by ann" + stands)))
                 .endsWith("\nStill failing after the silence by ann");
     }
 

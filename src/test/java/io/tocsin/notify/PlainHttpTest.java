@@ -9,7 +9,7 @@ import io.tocsin.config.Overrides;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.fake.FakeSmtp;
-import io.tocsin.model.ChangeKind;
+import io.tocsin.tracking.ChangeKind;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.junit5.VertxExtension;

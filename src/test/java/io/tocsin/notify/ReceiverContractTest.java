@@ -6,10 +6,6 @@ import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.fake.ChatContract;
 import io.tocsin.fake.FakeChat;
 import io.tocsin.fake.Fault;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Suppression;
 import io.tocsin.notify.pagerduty.PagerDutyFixtures;
 import io.tocsin.notify.pagerduty.PagerDutySettings;
@@ -18,6 +14,10 @@ import io.tocsin.notify.sms.SmsReceiver;
 import io.tocsin.notify.sms.SmsSettings;
 import io.tocsin.notify.template.WordingSettings;
 import io.tocsin.notify.webhook.WebhookFixtures;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -134,7 +134,7 @@ class ReceiverContractTest {
         assertThat(receiver.skips(over)).as("nobody knows the alert").isPresent();
         Suppression maintenance = new Suppression(
                 Suppression.Kind.MAINTENANCE, "backup", null, "", SampleNotifications.T0, SampleNotifications.T0);
-        Notification missed = over.with(over.alert().suppressed(maintenance)).because(Reason.DURING_MAINTENANCE);
+        Notification missed = over.with(over.alert().suppressed(maintenance)).because(ChangeReason.DURING_MAINTENANCE);
         assertThat(receiver.skips(missed).isPresent())
                 .isEqualTo(receiver.getClass().getPackage().equals(PagerDutySettings.class.getPackage()));
         assertThat(NotificationText.title(missed))

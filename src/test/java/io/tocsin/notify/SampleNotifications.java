@@ -1,20 +1,20 @@
 package io.tocsin.notify;
 
+import io.tocsin.display.ChangesBefore;
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Change;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.LimitType;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
-import io.tocsin.model.WebhookAlert;
+import io.tocsin.sources.WebhookAlert;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

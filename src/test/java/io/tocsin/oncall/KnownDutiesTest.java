@@ -2,11 +2,11 @@ package io.tocsin.oncall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.Takeover;
 import io.tocsin.oncall.KnownDuties.News;
 import io.tocsin.oncall.KnownDuties.Plan;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings.QuietHours;
+import io.tocsin.recipients.RotaOverride;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -25,7 +25,7 @@ class KnownDutiesTest {
     private static final ZoneId ZONE = ZoneId.of("Europe/Vienna");
 
     private final Map<String, KnownDuties> known = new HashMap<>();
-    private final List<Takeover> takeovers = new ArrayList<>();
+    private final List<RotaOverride> takeovers = new ArrayList<>();
     private Rota rota = rota("09:00", "ann", "bob");
     private Instant now = at("03T12:00");
 
@@ -46,7 +46,7 @@ class KnownDutiesTest {
     }
 
     private void override(String person, String from, String to, String by) {
-        takeovers.add(new Takeover("t" + takeovers.size(), "oncall", person, at(from), at(to), by, now));
+        takeovers.add(new RotaOverride("t" + takeovers.size(), "oncall", person, at(from), at(to), by, now));
     }
 
     /** What is told until a time, looking every half hour and 10 days ahead. */

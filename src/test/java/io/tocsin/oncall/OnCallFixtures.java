@@ -1,6 +1,6 @@
 package io.tocsin.oncall;
 
-import io.tocsin.model.WayKind;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -47,7 +47,7 @@ public final class OnCallFixtures {
             List<OnCallSettings.Contact> contacts,
             PersonSettings.QuietHours quietHours,
             ZoneId zone,
-            Set<WayKind> ways) {
+            Set<ContactMethodKind> ways) {
         return new PersonSettings(phone, contacts, quietHours, zone, ways, PersonSettings.Defaults.NONE);
     }
 }

@@ -3,8 +3,8 @@ package io.tocsin.oncall;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.Route;
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCallSettings.Contact;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -109,13 +109,14 @@ class RecipientsTest {
         // as the configuration reads "receivers: [mail after 5m]": with the default ways
         List<Contact> contacts =
                 List.of(new Contact("ann/push", Duration.ZERO), new Contact("mail", Duration.ofMinutes(5)));
-        PersonSettings ann = OnCallFixtures.personSettings(null, contacts, null, ZoneOffset.UTC, Set.of(WayKind.PUSH));
+        PersonSettings ann =
+                OnCallFixtures.personSettings(null, contacts, null, ZoneOffset.UTC, Set.of(ContactMethodKind.PUSH));
         OnCall onCall = new OnCall(
                 Set.of("ann/push", "mail"),
                 OnCallFixtures.onCallSettings(Map.of(), Map.of("ann", contacts), Map.of(), Map.of("ann", ann)));
         assertThat(onCall.get().of(null, Set.of("ann"), NOW)).isEqualTo(Map.of("mail", Duration.ofMinutes(5)));
 
-        onCall.put("ann", StoredWays.NONE.with(WayKind.PUSH, new StoredWays.Report("has expired", null)));
+        onCall.put("ann", StoredWays.NONE.with(ContactMethodKind.PUSH, new StoredWays.Report("has expired", null)));
         assertThat(onCall.get().of(null, Set.of("ann"), NOW)).isEqualTo(Map.of("mail", Duration.ZERO));
     }
 

@@ -3,12 +3,12 @@ package io.tocsin.oncall;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Slow;
-import io.tocsin.model.Takeover;
 import io.tocsin.model.Text;
 import io.tocsin.oncall.OnCallSettings.Cadence;
 import io.tocsin.oncall.OnCallSettings.Hours;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
+import io.tocsin.recipients.RotaOverride;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,10 +109,10 @@ class ScheduleTest {
     @Test
     void takeoverWinsAndOfSeveralTheLatest() {
         Instant noon = vienna("2026-03-04T12:00");
-        List<Takeover> takeovers = List.of(
-                new Takeover("2", "oncall", "eve", noon.plusSeconds(3600), noon.plusSeconds(7200), "eve", noon),
-                new Takeover("1", "oncall", "bob", noon, noon.plusSeconds(14_400), "bob", noon.minusSeconds(9)),
-                new Takeover("3", "other", "cid", noon, noon.plusSeconds(14_400), "cid", noon));
+        List<RotaOverride> takeovers = List.of(
+                new RotaOverride("2", "oncall", "eve", noon.plusSeconds(3600), noon.plusSeconds(7200), "eve", noon),
+                new RotaOverride("1", "oncall", "bob", noon, noon.plusSeconds(14_400), "bob", noon.minusSeconds(9)),
+                new RotaOverride("3", "other", "cid", noon, noon.plusSeconds(14_400), "cid", noon));
         Schedule schedule = new Schedule(new Rota("oncall", VIENNA, List.of(WEEKLY)), takeovers);
         assertThat(between(schedule, "2026-03-04T00:00", "2026-03-05T00:00"))
                 .containsExactly(

@@ -2,11 +2,11 @@ package io.tocsin.oncall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.Takeover;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.TestPageTimes.Handover;
+import io.tocsin.recipients.RotaOverride;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -28,7 +28,7 @@ class TestPageTimesTest {
         return LocalDateTime.parse("2026-03-" + time).atZone(ZONE).toInstant();
     }
 
-    private static TestPageTimes times(String handover, int days, Takeover... overrides) {
+    private static TestPageTimes times(String handover, int days, RotaOverride... overrides) {
         Layer layer = OnCallFixtures.layer(
                 List.of("ann", "bob"),
                 LocalDateTime.parse("2026-03-02T" + handover),
@@ -39,8 +39,8 @@ class TestPageTimesTest {
                 Map.of("oncall", new Schedule(new Rota("oncall", ZONE, List.of(layer)), List.of(overrides))));
     }
 
-    private static Takeover override(String person, String from, String to) {
-        return new Takeover("t", "oncall", person, at(from), at(to), person, at("01T00:00"));
+    private static RotaOverride override(String person, String from, String to) {
+        return new RotaOverride("t", "oncall", person, at(from), at(to), person, at("01T00:00"));
     }
 
     /** The tests of a time, looking every ten minutes. */

@@ -7,7 +7,6 @@ import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Head;
-import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.MonitorFixture;
@@ -19,6 +18,7 @@ import io.tocsin.record.RecordingFolder;
 import io.tocsin.record.RecordingSettings;
 import io.tocsin.store.Store;
 import io.tocsin.store.TestStores;
+import io.tocsin.tracking.StoredAlert;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,7 +122,7 @@ class AlertReadingsTest {
         return batch;
     }
 
-    private Life life(String node) {
+    private StoredAlert life(String node) {
         Alert alert = steps.stream()
                 .flatMap(step -> step.changes().stream())
                 .map(Step.Changed::alert)
@@ -132,7 +132,7 @@ class AlertReadingsTest {
         return store.history().life(alert.id()).orElseThrow();
     }
 
-    private Excerpt behind(LocalRecording member, Life life) throws IOException {
+    private Excerpt behind(LocalRecording member, StoredAlert life) throws IOException {
         Instant from = life.alert().since().minus(Replays.USUAL_LEAD);
         Excerpt excerpt = ExcerptKeeper.behind(member, life, from, AlertScope.end(life.alert()), () -> false);
         return Excerpt.fromJson(excerpt.json());
@@ -161,7 +161,7 @@ class AlertReadingsTest {
     void readingsBehindAPageOutlastTheRecordingAndEndWithTheAlert() throws IOException {
         LocalRecording member = member("one");
         record(member, 0, 180, AlertReadingsTest::loads);
-        Life paged = life("n1");
+        StoredAlert paged = life("n1");
 
         keep(member, store, minute(180));
         deleteRecording(member, minute(999));
@@ -283,7 +283,7 @@ class AlertReadingsTest {
     void partsOfTwoMembersAreJoinedAcrossAFailover() throws IOException {
         record(member("one"), 0, 80, AlertReadingsTest::loads);
         record(member("two"), 81, 180, AlertReadingsTest::loads);
-        Life life = life("n1");
+        StoredAlert life = life("n1");
 
         Excerpt joined = Excerpt.join(List.of(behind(member("two"), life), behind(member("one"), life)));
 
@@ -308,7 +308,7 @@ class AlertReadingsTest {
             }
             return batch;
         });
-        Life life = life(null);
+        StoredAlert life = life(null);
 
         Excerpt whole = ExcerptCutter.cut(member, new AlertScope(life), minute(10), minute(23), 500_000, () -> false);
         Excerpt cut = ExcerptCutter.cut(member, new AlertScope(life), minute(10), minute(23), 50_000, () -> false);

@@ -3,8 +3,8 @@ package io.tocsin.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.cli.rules.test.ScenarioResults;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.model.RuleInfo;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

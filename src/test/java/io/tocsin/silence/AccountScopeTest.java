@@ -3,7 +3,7 @@ package io.tocsin.silence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package io.tocsin.silence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalTime;

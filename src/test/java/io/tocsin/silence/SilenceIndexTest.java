@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tocsin.Slow;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Silence;
 import io.tocsin.model.Suppression;
 import java.time.Instant;
 import java.util.Comparator;

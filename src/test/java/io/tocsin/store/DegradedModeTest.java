@@ -14,11 +14,11 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.Slow;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Transition;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -115,7 +115,7 @@ class DegradedModeTest {
         lock.close();
     }
 
-    private CompletionStage<Void> commit(Life life, ChangeKind kind, boolean first, String... receivers) {
+    private CompletionStage<Void> commit(StoredAlert life, ChangeKind kind, boolean first, String... receivers) {
         List<Notification> notifications = List.of(receivers).stream()
                 .map(receiver -> notification(life, receiver, kind, first, T0))
                 .toList();
@@ -125,7 +125,7 @@ class DegradedModeTest {
                 () -> published.add(name));
     }
 
-    private static Life n1(long revision, AlertState state) {
+    private static StoredAlert n1(long revision, AlertState state) {
         return life("main", "n1", 1, revision, state);
     }
 
@@ -162,7 +162,7 @@ class DegradedModeTest {
     @Test
     void transactionsOfAnOutageArePublishedAfterTheGracePeriodAndWrittenLater() throws Exception {
         lock();
-        Life firing = n1(2, AlertState.FIRING);
+        StoredAlert firing = n1(2, AlertState.FIRING);
         String id = firing.alert().id();
         CompletionStage<Void> fired = commit(firing, ChangeKind.FIRED, true, "slack", "pagerduty");
         outageOf(4);
@@ -319,7 +319,7 @@ class DegradedModeTest {
 
     @Test
     void alertThatLapsedDuringTheOutageIsDeleted() throws Exception {
-        Life pending = n1(1, AlertState.PENDING);
+        StoredAlert pending = n1(1, AlertState.PENDING);
         done(store.commit(SampleTransactions.of("main", epoch, change(pending, ChangeKind.PENDING))));
         lock();
         store.commit(
@@ -405,7 +405,7 @@ class DegradedModeTest {
                 .toList();
         done(store.commit(SampleTransactions.of("main", epoch, stored, List.of())));
         lock();
-        Life firing = n1(2, AlertState.FIRING);
+        StoredAlert firing = n1(2, AlertState.FIRING);
         commit(firing, ChangeKind.FIRED, true, "slack");
         outageOf(6);
         await().until(() -> published.size() == 1);
@@ -437,7 +437,7 @@ class DegradedModeTest {
         return subjects;
     }
 
-    private static Life began(String subject, long seconds, AlertState state) {
+    private static StoredAlert began(String subject, long seconds, AlertState state) {
         return life("main", subject, 1, state == AlertState.FIRING ? 2 : 3, state, at(seconds), "m");
     }
 
@@ -452,7 +452,7 @@ class DegradedModeTest {
         outageOf(6);
         await().until(() -> published.size() == WriteQueue.CAPACITY);
 
-        Life last = n1(WriteQueue.CAPACITY + 1, AlertState.FIRING);
+        StoredAlert last = n1(WriteQueue.CAPACITY + 1, AlertState.FIRING);
         commit(n1(WriteQueue.CAPACITY, AlertState.FIRING), ChangeKind.ESCALATED, false, "pagerduty");
         CompletionStage<Void> escalated = commit(last, ChangeKind.ESCALATED, false, "slack");
 

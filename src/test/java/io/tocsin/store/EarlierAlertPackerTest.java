@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Slow;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -41,13 +41,13 @@ class EarlierAlertPackerTest {
     @TempDir
     Path data;
 
-    private static List<Life> lives(int from, int to) {
+    private static List<StoredAlert> lives(int from, int to) {
         return IntStream.range(from, to)
                 .mapToObj(i -> life("main", "n" + i, 1, 2, i % 2 == 0 ? AlertState.FIRING : AlertState.RESOLVED))
                 .toList();
     }
 
-    private static void write(Store store, List<Life> lives) {
+    private static void write(Store store, List<StoredAlert> lives) {
         List<Notification> notifications = new ArrayList<>();
         lives.forEach(one -> notifications.add(notification(one, "slack", ChangeKind.FIRED, true, T0)));
         done(store.commit(SampleTransactions.of(
@@ -66,11 +66,11 @@ class EarlierAlertPackerTest {
         }
     }
 
-    private static void assertRead(Store store, List<Life> lives) {
+    private static void assertRead(Store store, List<StoredAlert> lives) {
         assertThat(store.claim("main").open())
                 .containsExactlyInAnyOrderElementsOf(
                         lives.stream().filter(one -> one.alert().open()).toList());
-        for (Life one : List.of(lives.get(0), lives.get(lives.size() - 1))) {
+        for (StoredAlert one : List.of(lives.get(0), lives.get(lives.size() - 1))) {
             assertThat(store.history().life(one.alert().id())).contains(one);
             assertThat(store.history().notifications(one.alert().id()))
                     .extracting(Notification::alert)
@@ -105,7 +105,7 @@ class EarlierAlertPackerTest {
     @Test
     @Slow
     void databaseOfVersion7IsReadAndThenPacked() throws SQLException {
-        List<Life> lives = lives(0, ALERTS);
+        List<StoredAlert> lives = lives(0, ALERTS);
         try (Store store = backing.open(data)) {
             write(store, lives);
         }
@@ -132,7 +132,7 @@ class EarlierAlertPackerTest {
     @Test
     @Slow
     void conversionThatWasInterruptedGoesOn() throws SQLException {
-        List<Life> texts = lives(0, 300);
+        List<StoredAlert> texts = lives(0, 300);
         try (Store store = backing.open(data)) {
             write(store, texts);
         }
@@ -154,7 +154,7 @@ class EarlierAlertPackerTest {
     @Test
     @Slow
     void unreadableAlertIsLeftAsItIs() throws SQLException {
-        List<Life> lives = lives(0, 3);
+        List<StoredAlert> lives = lives(0, 3);
         try (Store store = backing.open(data)) {
             write(store, lives);
             try (Connection connection = backing.connect(data);
@@ -170,8 +170,8 @@ class EarlierAlertPackerTest {
 
     @Test
     void waitingNotificationTellsTheChangeThoughTheAlertWentOn() {
-        Life fired = life("main", "n1", 1, 2, AlertState.FIRING);
-        Life answered = life("main", "n1", 1, 3, AlertState.ACKNOWLEDGED);
+        StoredAlert fired = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert answered = life("main", "n1", 1, 3, AlertState.ACKNOWLEDGED);
         try (Store store = backing.open(data)) {
             done(store.outbox().acquire("slack"));
             write(store, List.of(fired));
@@ -192,8 +192,8 @@ class EarlierAlertPackerTest {
 
     @Test
     void changesInOneGroupKeepWhatEachNotificationTells() {
-        Life fired = life("main", "n1", 1, 2, AlertState.FIRING);
-        Life answered = life("main", "n1", 1, 3, AlertState.ACKNOWLEDGED);
+        StoredAlert fired = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert answered = life("main", "n1", 1, 3, AlertState.ACKNOWLEDGED);
         try (Store store = backing.open(data)) {
             done(store.commit(SampleTransactions.of(
                     "main",

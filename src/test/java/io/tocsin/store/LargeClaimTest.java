@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Release;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
+import io.tocsin.tracking.ChangeKind;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;

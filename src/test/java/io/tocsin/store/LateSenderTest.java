@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.PropertyRuns;
 import io.tocsin.Slow;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -182,7 +182,7 @@ class LateSenderTest {
             this.epoch = peers.get(0).claim(name);
         }
 
-        private Life alert(int number) {
+        private StoredAlert alert(int number) {
             return life(name, "n" + number, 1, revisions[number], AlertState.FIRING);
         }
 

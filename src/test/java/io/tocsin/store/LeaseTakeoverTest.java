@@ -11,13 +11,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Head;
-import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Reading;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -89,7 +89,7 @@ class LeaseTakeoverTest {
     @Test
     void clusterIsTakenOverAfterTheHeartbeatStoodStillForTheSettleTime() {
         long epoch = a.claim("main");
-        Life firing = life("main", "n1", 1, 1, AlertState.FIRING);
+        StoredAlert firing = life("main", "n1", 1, 1, AlertState.FIRING);
         done(a.store.commit(SampleTransactions.of("main", epoch, change(firing, ChangeKind.FIRED))));
         b.tick();
         b.runFor(SETTLE.minusMillis(250));
@@ -250,7 +250,7 @@ class LeaseTakeoverTest {
         b.runFor(SETTLE.plus(SETTLE));
         b.claim("main");
         a.tick();
-        Life late = life("main", "n1", 1, 1, AlertState.FIRING);
+        StoredAlert late = life("main", "n1", 1, 1, AlertState.FIRING);
         assertThatThrownBy(() -> done(a.store.commit(SampleTransactions.of("main", epoch, change(late)))))
                 .isInstanceOf(FencedException.class);
         assertThat(b.store.history().life(late.alert().id())).isEmpty();
@@ -334,7 +334,7 @@ class LeaseTakeoverTest {
     }
 
     private Notification notify(long epoch, long revision, AlertState state, ChangeKind kind) {
-        Life life = life("main", "n1", 1, revision, state);
+        StoredAlert life = life("main", "n1", 1, revision, state);
         Notification one = notification(life, "slack", kind, revision == 1, T0);
         done(a.store.commit(SampleTransactions.of("main", epoch, List.of(change(life, kind)), List.of(one))));
         return one;
@@ -418,7 +418,7 @@ class LeaseTakeoverTest {
         long epoch = a.claim("main");
         notify(epoch, 1, AlertState.FIRING, ChangeKind.FIRED);
         done(a.store.release("main", epoch));
-        Life life = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert life = life("main", "n1", 1, 2, AlertState.FIRING);
         done(b.store.commit(SampleTransactions.of(
                 "main",
                 b.claim("main"),

@@ -5,7 +5,7 @@ import static io.tocsin.store.SampleTransactions.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Slow;
-import io.tocsin.model.SeenSource;
+import io.tocsin.sources.SeenSource;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

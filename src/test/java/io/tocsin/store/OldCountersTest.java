@@ -7,7 +7,7 @@ import static io.tocsin.store.SampleTransactions.life;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
+import io.tocsin.tracking.StoredAlert;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -82,8 +82,8 @@ class OldCountersTest {
 
     @Test
     void countersUpToTheFloorAreNeitherLoadedNorKept() throws SQLException {
-        Life first = life("main", "n1", 4, 9, AlertState.RESOLVED);
-        Life second = life("main", "n2", 6, 9, AlertState.FIRING);
+        StoredAlert first = life("main", "n1", 4, 9, AlertState.RESOLVED);
+        StoredAlert second = life("main", "n2", 6, 9, AlertState.FIRING);
         try (Store store = backing.open(data)) {
             long epoch = store.claim("main").epoch();
             done(store.commit(SampleTransactions.of("main", epoch, change(first))));

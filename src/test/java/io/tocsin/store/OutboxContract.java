@@ -11,13 +11,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Severity;
 import io.tocsin.store.kept.SentMessage;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -54,7 +54,7 @@ abstract class OutboxContract {
         store.close();
     }
 
-    private void notify(Life life, ChangeKind kind, Instant due, String... receivers) {
+    private void notify(StoredAlert life, ChangeKind kind, Instant due, String... receivers) {
         String alert = life.alert().id();
         List<Notification> notifications = List.of(receivers).stream()
                 .map(receiver -> notification(life, receiver, kind, notified.add(alert + " " + receiver), due))
@@ -70,13 +70,13 @@ abstract class OutboxContract {
         return new Notification.Attempt(at(seconds), 12, outcome, "answer");
     }
 
-    private static Life n1(long revision, AlertState state) {
+    private static StoredAlert n1(long revision, AlertState state) {
         return life("main", "n1", 1, revision, state);
     }
 
     @Test
     void notificationIsDueAtItsTimeForItsReceiverOnly() {
-        Life firing = n1(2, AlertState.FIRING);
+        StoredAlert firing = n1(2, AlertState.FIRING);
         notify(firing, ChangeKind.FIRED, at(10), "slack");
         assertThat(due("slack", 9)).isEmpty();
         assertThat(due("log", 99)).isEmpty();
@@ -191,7 +191,7 @@ abstract class OutboxContract {
         assertThat(failingSince(200)).containsExactly("slack");
     }
 
-    private static Life critical(long revision, AlertState state) {
+    private static StoredAlert critical(long revision, AlertState state) {
         return SampleTransactions.withSeverity(n1(revision, state), Severity.CRITICAL);
     }
 
@@ -233,7 +233,7 @@ abstract class OutboxContract {
 
     /** Stores the alert of n1 again, whose readings are normal since a second; null if they are not. */
     private void normalSince(Integer second) {
-        Life life = n1(2, AlertState.FIRING).clear(second == null ? null : at(second));
+        StoredAlert life = n1(2, AlertState.FIRING).clear(second == null ? null : at(second));
         done(store.commit(SampleTransactions.of("main", epoch, change(life))));
     }
 
@@ -264,7 +264,7 @@ abstract class OutboxContract {
     @ParameterizedTest
     @CsvSource({"-40, true", "-25, false"})
     void nextSenderKnowsThatAnAlertThatWasNormalInTimeWasNotAnnounced(int normalSince, boolean unknownToReceiver) {
-        Life firing = n1(2, AlertState.FIRING);
+        StoredAlert firing = n1(2, AlertState.FIRING);
         Notification overdue = new Notification(
                 firing.alert(),
                 "slack",
@@ -291,7 +291,7 @@ abstract class OutboxContract {
 
     @Test
     void alertThatEndedDuringAMaintenanceIsRestoredUntilItIsReported() {
-        Life ended = n1(3, AlertState.RESOLVED).reportingTo(Set.of("slack"));
+        StoredAlert ended = n1(3, AlertState.RESOLVED).reportingTo(Set.of("slack"));
         done(store.commit(SampleTransactions.of("main", epoch, change(ended, ChangeKind.RESOLVED))));
         ClusterSnapshot restored = store.claim("main");
         assertThat(restored.unreported()).containsExactly(ended);
@@ -303,7 +303,7 @@ abstract class OutboxContract {
 
     @Test
     void statisticsCountWhatSharedAMessageOrAnIncident() {
-        List<Life> lives = List.of(
+        List<StoredAlert> lives = List.of(
                 n1(2, AlertState.FIRING),
                 life("main", "n2", 1, 2, AlertState.FIRING),
                 life("main", "n3", 1, 2, AlertState.FIRING),
@@ -315,7 +315,7 @@ abstract class OutboxContract {
             done(store.outbox().record(inDigest, attempt(1, "sent"), NotificationState.SENT, null, null));
         }
         done(store.outbox().record(due.get(3), attempt(2, "sent"), NotificationState.SENT, null, null));
-        Life joins = life("main", "n5", 1, 2, AlertState.FIRING);
+        StoredAlert joins = life("main", "n5", 1, 2, AlertState.FIRING);
         Notification incident =
                 notification(joins, "pagerduty", ChangeKind.FIRED, true, T0).spared(true);
         done(store.commit(
@@ -403,7 +403,7 @@ abstract class OutboxContract {
 
     @Test
     void notificationsFromAClockThatWasAheadAreDueOnceAReceiverIsTakenOver() {
-        Life firing = n1(2, AlertState.FIRING);
+        StoredAlert firing = n1(2, AlertState.FIRING);
         notify(firing, ChangeKind.FIRED, at(3600), "log", "pagerduty");
         Notification ahead = new Notification(
                 firing.alert(),
@@ -481,7 +481,7 @@ abstract class OutboxContract {
     @ValueSource(booleans = {false, true})
     void endThatIsSkippedWithdrawsWhatWaitsButNothingLater(boolean takeover) {
         notify(n1(2, AlertState.FIRING), ChangeKind.FIRED, at(180), "slack");
-        Life later = n1(3, AlertState.FIRING);
+        StoredAlert later = n1(3, AlertState.FIRING);
         Notification withdrawal = notification(later, "slack", ChangeKind.RESOLVED, false, T0)
                 .planned(NotificationState.SKIPPED, "off duty", "off duty", null);
         done(store.commit(
@@ -578,9 +578,9 @@ abstract class OutboxContract {
         sent();
         notify(n1(3, AlertState.FIRING), ChangeKind.ESCALATED, T0, "slack");
         for (long revision = 4; revision <= 5; revision++) {
-            Life grown = n1(revision, AlertState.FIRING);
+            StoredAlert grown = n1(revision, AlertState.FIRING);
             Notification growth =
-                    notification(grown, "slack", ChangeKind.ROUTED, false, T0).because(Reason.CONSEQUENCES);
+                    notification(grown, "slack", ChangeKind.ROUTED, false, T0).because(ChangeReason.CONSEQUENCES);
             done(store.commit(
                     SampleTransactions.of("main", epoch, List.of(change(grown, ChangeKind.ROUTED)), List.of(growth))));
         }
@@ -719,7 +719,7 @@ abstract class OutboxContract {
         for (int i = 0; i < 3; i++) {
             notify(life("main", "n" + i, 1, 1, AlertState.FIRING), ChangeKind.FIRED, at(i), "slack");
         }
-        Life critical =
+        StoredAlert critical =
                 SampleTransactions.withSeverity(life("main", "worse", 1, 1, AlertState.FIRING), Severity.CRITICAL);
         notify(critical, ChangeKind.FIRED, at(20), "slack");
         assertThat(due("slack", 19)).extracting(n -> n.alert().subject()).containsExactly("n0", "n1", "n2");
@@ -732,7 +732,8 @@ abstract class OutboxContract {
         ChangeKind[] kinds = {ChangeKind.RESOLVED, ChangeKind.ACKNOWLEDGED, ChangeKind.FIRED};
         for (int i = 0; i < kinds.length; i++) {
             Severity severity = kinds[i] == ChangeKind.FIRED ? Severity.INFO : Severity.CRITICAL;
-            Life life = SampleTransactions.withSeverity(life("main", "n" + i, 1, 1, AlertState.FIRING), severity);
+            StoredAlert life =
+                    SampleTransactions.withSeverity(life("main", "n" + i, 1, 1, AlertState.FIRING), severity);
             notify(life, kinds[i], at(i), "slack");
         }
         assertThat(store.outbox().nextDue("slack")).contains(T0);

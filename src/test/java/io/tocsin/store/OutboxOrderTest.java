@@ -11,16 +11,16 @@ import io.tocsin.PropertyRuns;
 import io.tocsin.Slow;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Severity;
 import io.tocsin.store.outbox.DeliveryPriority;
 import io.tocsin.store.outbox.DeliveryQueue;
 import io.tocsin.store.outbox.OutboxRow;
 import io.tocsin.store.outbox.OutboxRow.Key;
 import io.tocsin.store.outbox.Outcome;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,7 +158,7 @@ class OutboxOrderTest {
             this.name = name;
         }
 
-        abstract void add(Life life, Notification notification);
+        abstract void add(StoredAlert life, Notification notification);
 
         abstract List<Notification> due(Instant now, int limit);
 
@@ -171,7 +171,7 @@ class OutboxOrderTest {
 
         abstract List<Notification> notifications(String alertId);
 
-        private Life alert(int alert, long revision) {
+        private StoredAlert alert(int alert, long revision) {
             Severity severity = Severity.values()[(int) ((alert + revision) % 3)];
             return SampleTransactions.withSeverity(life(name, "n" + alert, 1, revision, AlertState.FIRING), severity);
         }
@@ -179,7 +179,7 @@ class OutboxOrderTest {
         void apply(Event event, int second) {
             if (event.isNew) {
                 long revision = revisions.merge(event.alert, 1L, Long::sum);
-                Life life = alert(event.alert, revision);
+                StoredAlert life = alert(event.alert, revision);
                 ChangeKind kind = KINDS[(int) (revision % KINDS.length)];
                 Notification notification = notification(life, name, kind, revision == 1, at(second + event.delay));
                 add(life, notification);
@@ -249,7 +249,7 @@ class OutboxOrderTest {
         }
 
         @Override
-        void add(Life life, Notification notification) {
+        void add(StoredAlert life, Notification notification) {
             rows.put(Key.of(notification), notification);
             queue.add(notification, true);
         }
@@ -354,7 +354,7 @@ class OutboxOrderTest {
         }
 
         @Override
-        void add(Life life, Notification notification) {
+        void add(StoredAlert life, Notification notification) {
             done(store.commit(SampleTransactions.of(name, epoch, List.of(change(life)), List.of(notification))));
         }
 

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.Life;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.StoredAlert;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
@@ -26,7 +26,7 @@ class PackedLifeTest {
                     + "hYqd/ZPTB+XumL/P3SS14fvW+sX6yfCN3BJuwasA2Yt4ER/Icvg7Z13SeDVtJO3kFXugUQW6gxrTRfYZcEWrnQQUGf"
                     + "aSrejPl46nXnNWRKpr/+Q2SU/gEjJZzK0kTJUl4wn6gLjurulNCyipUQThs=";
 
-    private static final Life LIFE = SampleTransactions.life("main", "n1", 1, 2, AlertState.ACKNOWLEDGED);
+    private static final StoredAlert LIFE = SampleTransactions.life("main", "n1", 1, 2, AlertState.ACKNOWLEDGED);
 
     private final PackedLife packed = new PackedLife();
 
@@ -37,7 +37,7 @@ class PackedLifeTest {
 
     @Test
     void pendingAlertIsReadThoughItIsNotCompressed() {
-        Life pending = SampleTransactions.life("main", "n1", 1, 1, AlertState.PENDING);
+        StoredAlert pending = SampleTransactions.life("main", "n1", 1, 1, AlertState.PENDING);
         byte[] bytes = packed.pack(pending);
         assertThat(packed.life(bytes)).isEqualTo(pending);
         assertThat(new String(bytes, StandardCharsets.ISO_8859_1)).contains("\"state\":\"pending\"");
@@ -54,7 +54,7 @@ class PackedLifeTest {
     void textThatCannotBeCompressedFits() {
         StringBuilder noise = new StringBuilder();
         new Random(7).ints(100_000, 0x4e00, 0x9fff).forEach(noise::appendCodePoint);
-        Life noisy = LIFE.with(AlertBuilder.like(LIFE.alert())
+        StoredAlert noisy = LIFE.with(AlertBuilder.like(LIFE.alert())
                 .says(Severity.WARNING, noise.toString())
                 .alert());
         assertThat(packed.life(packed.pack(noisy))).isEqualTo(noisy);

@@ -12,10 +12,10 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.Slow;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -74,7 +74,7 @@ class PostgresOutageTest {
     }
 
     private void fire(SqlStore store, long epoch, int number) {
-        Life firing = life("main", "n" + number, 1, 1, AlertState.FIRING);
+        StoredAlert firing = life("main", "n" + number, 1, 1, AlertState.FIRING);
         commits.add(store.commit(
                 SampleTransactions.of(
                         "main",
@@ -171,7 +171,7 @@ class PostgresOutageTest {
             fire(owner, epoch, 1);
             done(commits.get(0));
             assertThat(send(sender, new java.util.HashSet<>())).isEqualTo(1);
-            Life acknowledged = life("main", "n1", 1, 2, AlertState.ACKNOWLEDGED);
+            StoredAlert acknowledged = life("main", "n1", 1, 2, AlertState.ACKNOWLEDGED);
             follow(owner, epoch, acknowledged, ChangeKind.ACKNOWLEDGED);
             awaitNoOutage(owner);
 
@@ -195,7 +195,7 @@ class PostgresOutageTest {
         }
     }
 
-    private void follow(SqlStore store, long epoch, Life life, ChangeKind kind) {
+    private void follow(SqlStore store, long epoch, StoredAlert life, ChangeKind kind) {
         Notification notification = notification(life, "slack", kind, false, T0);
         commits.add(store.commit(
                 SampleTransactions.of("main", epoch, List.of(change(life, kind)), List.of(notification)), () -> {}));

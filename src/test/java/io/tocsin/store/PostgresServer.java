@@ -2,7 +2,7 @@ package io.tocsin.store;
 
 import io.tocsin.FreePorts;
 import io.tocsin.OtherPrograms;
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;

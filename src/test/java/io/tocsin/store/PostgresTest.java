@@ -11,15 +11,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.Slow;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Secret;
-import io.tocsin.model.Silence;
-import io.tocsin.model.Takeover;
-import io.tocsin.model.Transition;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.recipients.RotaOverride;
+import io.tocsin.silence.Silence;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -112,7 +112,7 @@ class PostgresTest {
     @Test
     void emptyDatabaseIsSetUpAndOpensAgain() {
         PostgresSettings server = PostgresServer.emptyDatabase();
-        Life firing = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert firing = life("main", "n1", 1, 2, AlertState.FIRING);
         StoreSettings settings = StoreSettings.of(server, dir, StoreSettings.DEGRADED_AFTER);
         Clock clock = Clock.fixed(T0, ZoneOffset.UTC);
         try (SqlStore store = SqlStore.open(settings, new SimpleMeterRegistry(), clock)) {
@@ -310,7 +310,7 @@ class PostgresTest {
             long old = one.claim("main").epoch();
             assertThatThrownBy(() -> open(server, dir.resolve("one"))).hasMessageContaining("is in use by process");
             two.claim("other");
-            Life firing = life("main", "n1", 1, 1, AlertState.FIRING);
+            StoredAlert firing = life("main", "n1", 1, 1, AlertState.FIRING);
             done(one.commit(SampleTransactions.of("main", old, change(firing))));
             assertThat(two.clusters()).containsExactly("main", "other");
         }
@@ -320,13 +320,13 @@ class PostgresTest {
     void zeroCharactersAreReplaced() {
         try (SqlStore store = open(PostgresServer.database())) {
             long epoch = store.claim("main").epoch();
-            Life odd = life("main", "n\0\ud8001", 1, 1, AlertState.FIRING);
+            StoredAlert odd = life("main", "n\0\ud8001", 1, 1, AlertState.FIRING);
             Transition transition = ModelFixtures.transition(
                     odd.alert().id(),
                     1,
                     ChangeKind.FIRED,
                     T0,
-                    io.tocsin.model.Cause.READING,
+                    io.tocsin.tracking.TransitionCause.READING,
                     "zero \0 here",
                     "ann\0",
                     List.of("on\0call"));
@@ -627,8 +627,8 @@ class PostgresTest {
                 int known = 2 * round;
                 List<CompletableFuture<Boolean>> saved = new ArrayList<>();
                 for (SqlStore member : List.of(one, other)) {
-                    List<Takeover> both = Stream.of("ann", "bob")
-                            .map(person -> new Takeover(
+                    List<RotaOverride> both = Stream.of("ann", "bob")
+                            .map(person -> new RotaOverride(
                                     known + person + saved.size(), "db", person, T0, T0.plusSeconds(60), "ann", T0))
                             .toList();
                     saved.add(member.takeovers()

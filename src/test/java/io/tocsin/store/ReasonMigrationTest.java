@@ -9,10 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Slow;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -46,7 +46,7 @@ class ReasonMigrationTest {
     @TempDir
     Path data;
 
-    private final List<Life> lives = IntStream.range(0, 9)
+    private final List<StoredAlert> lives = IntStream.range(0, 9)
             .mapToObj(i -> life("main", "n" + i, 1, 2, AlertState.FIRING))
             .toList();
 
@@ -63,7 +63,8 @@ class ReasonMigrationTest {
     }
 
     /** Sets what became of the notification of an alert. */
-    private static void became(Connection connection, Life life, String state, String detail, String why, String tried)
+    private static void became(
+            Connection connection, StoredAlert life, String state, String detail, String why, String tried)
             throws SQLException {
         try (PreparedStatement update = connection.prepareStatement(
                 "UPDATE notification SET state = ?, detail = ?, state_detail = ?, attempts = ? WHERE alert_id = ?")) {
@@ -91,9 +92,9 @@ class ReasonMigrationTest {
             became(connection, lives.get(8), "sent", "high (2 alerts in this incident, also n1)", null, null);
             Version7.restore(connection);
         }
-        Map<String, Reason> reasons = new HashMap<>();
+        Map<String, ChangeReason> reasons = new HashMap<>();
         try (Store store = backing.open(data)) {
-            for (Life one : lives) {
+            for (StoredAlert one : lives) {
                 Notification stored =
                         store.history().notifications(one.alert().id()).get(0);
                 reasons.put(one.alert().subject(), stored.reason());
@@ -106,9 +107,9 @@ class ReasonMigrationTest {
         reasons.values().removeIf(Objects::isNull);
         assertThat(reasons)
                 .isEqualTo(Map.of(
-                        "n0", Reason.CONSEQUENCES,
-                        "n1", Reason.RELEASED,
-                        "n2", Reason.MAINTENANCE_OVER,
-                        "n3", Reason.DURING_MAINTENANCE));
+                        "n0", ChangeReason.CONSEQUENCES,
+                        "n1", ChangeReason.RELEASED,
+                        "n2", ChangeReason.MAINTENANCE_OVER,
+                        "n3", ChangeReason.DURING_MAINTENANCE));
     }
 }

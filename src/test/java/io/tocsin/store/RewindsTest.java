@@ -12,14 +12,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.Slow;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Silence;
+import io.tocsin.silence.Silence;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,8 +47,8 @@ class RewindsTest {
                 LOOP EXECUTE replace('%s', '@', name); END LOOP;
             END $$""";
 
-    private static final Life FIRING = life("main", "n1", 1, 1, AlertState.FIRING);
-    private static final Life RESOLVED = life("main", "n1", 1, 2, AlertState.RESOLVED);
+    private static final StoredAlert FIRING = life("main", "n1", 1, 1, AlertState.FIRING);
+    private static final StoredAlert RESOLVED = life("main", "n1", 1, 2, AlertState.RESOLVED);
 
     @TempDir
     Path dir;
@@ -98,7 +98,7 @@ class RewindsTest {
                 WHERE datname = current_database() AND pid <> pg_backend_pid()""", database);
     }
 
-    private static Transaction paging(long epoch, Life life) {
+    private static Transaction paging(long epoch, StoredAlert life) {
         ChangeKind kind = life.alert().open() ? ChangeKind.FIRED : ChangeKind.RESOLVED;
         return SampleTransactions.of(
                 "main",

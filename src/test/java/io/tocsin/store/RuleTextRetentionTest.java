@@ -3,16 +3,16 @@ package io.tocsin.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
-import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Resolution;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -76,9 +76,9 @@ class RuleTextRetentionTest {
         }
     }
 
-    private static Life over() {
+    private static StoredAlert over() {
         AlertKey key = new AlertKey("main", "memory_usage", "n1");
-        Because because = ModelFixtures.because(
+        StoredFinding because = ModelFixtures.because(
                         RULE.ref(), Severity.WARNING, "high", Duration.ZERO, Duration.ZERO, List.of("a fact"), 0)
                 .under("aaaaaaaaaaaa");
         return AlertBuilder.of(key, day(0))

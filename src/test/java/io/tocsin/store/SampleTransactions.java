@@ -5,19 +5,19 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.RuleRef;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
-import io.tocsin.model.Transition;
+import io.tocsin.sources.SeenSource;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -39,11 +39,11 @@ final class SampleTransactions {
     }
 
     /** An alert of node {@code subject}, begun at {@link #T0}. */
-    static Life life(String cluster, String subject, long life, long revision, AlertState state) {
+    static StoredAlert life(String cluster, String subject, long life, long revision, AlertState state) {
         return life(cluster, subject, life, revision, state, T0, "memory at 90 %");
     }
 
-    static Life life(
+    static StoredAlert life(
             String cluster, String subject, long life, long revision, AlertState state, Instant since, String message) {
         AlertKey key = new AlertKey(cluster, "memory_usage", subject);
         boolean fired = state != AlertState.PENDING;
@@ -60,44 +60,51 @@ final class SampleTransactions {
                 .resolution(resolved ? new Resolution(since.plusSeconds(150), "back to normal", null) : null)
                 .revision(revision, since.plusSeconds(revision))
                 .alert();
-        return new Life(alert, ModelFixtures.tracking(life, List.of(), null, Set.of(), Set.of()), List.of());
+        return new StoredAlert(alert, ModelFixtures.tracking(life, List.of(), null, Set.of(), Set.of()), List.of());
     }
 
     /** The same alert with rules. */
-    static Life withRules(Life life, String... rules) {
+    static StoredAlert withRules(StoredAlert life, String... rules) {
         RuleRef[] refs =
                 Stream.of(rules).map(rule -> new RuleRef(rule, "x.drl", 1)).toArray(RuleRef[]::new);
         return life.with(AlertBuilder.like(life.alert()).rules(refs).alert());
     }
 
     /** The same alert with another severity. */
-    static Life withSeverity(Life life, Severity severity) {
+    static StoredAlert withSeverity(StoredAlert life, Severity severity) {
         return life.with(AlertBuilder.like(life.alert()).severity(severity).alert());
     }
 
     /** The same alert, resolved by a user. */
-    static Life resolvedBy(Life life, String by) {
+    static StoredAlert resolvedBy(StoredAlert life, String by) {
         Resolution resolution = new Resolution(life.alert().resolution().at(), "resolved by " + by, by);
         return life.with(AlertBuilder.like(life.alert()).resolution(resolution).alert());
     }
 
-    static Transition transition(Life life, ChangeKind kind) {
+    static Transition transition(StoredAlert life, ChangeKind kind) {
         Alert alert = life.alert();
         return ModelFixtures.transition(
-                alert.id(), alert.revision(), kind, alert.updatedAt(), Cause.READING, "because", null, List.of());
+                alert.id(),
+                alert.revision(),
+                kind,
+                alert.updatedAt(),
+                TransitionCause.READING,
+                "because",
+                null,
+                List.of());
     }
 
-    static Transaction.Change change(Life life, ChangeKind... kinds) {
+    static Transaction.Change change(StoredAlert life, ChangeKind... kinds) {
         List<Transition> transitions =
                 List.of(kinds).stream().map(kind -> transition(life, kind)).toList();
         return new Transaction.Change(life, transitions, false);
     }
 
-    static Transaction.Change discard(Life life) {
+    static Transaction.Change discard(StoredAlert life) {
         return new Transaction.Change(life, List.of(transition(life, ChangeKind.LAPSED)), true);
     }
 
-    static Notification notification(Life life, String receiver, ChangeKind kind, boolean first, Instant due) {
+    static Notification notification(StoredAlert life, String receiver, ChangeKind kind, boolean first, Instant due) {
         return new Notification(
                 life.alert(), receiver, kind, "detail", first, T0, NotificationState.PENDING, null, due, List.of());
     }

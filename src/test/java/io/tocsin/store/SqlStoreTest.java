@@ -10,18 +10,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.DebugTrace;
 import io.tocsin.model.Head;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Silence;
 import io.tocsin.model.Telemetry;
+import io.tocsin.silence.Silence;
 import io.tocsin.store.kept.AuditLog;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -72,7 +72,7 @@ class SqlStoreTest {
                 new StoreSettings(usual.url(), usual.data(), usual.degradedAfter(), usual.server(), keep);
         try (Store store = SqlStore.open(settings, new SimpleMeterRegistry(), Clock.fixed(T0, ZoneOffset.UTC))) {
             long epoch = store.claim("main").epoch();
-            Life over = life("main", "n1", 1, 2, AlertState.RESOLVED);
+            StoredAlert over = life("main", "n1", 1, 2, AlertState.RESOLVED);
             Telemetry trace = new DebugTrace(Head.of("main", "n1", at(0), Duration.ZERO), "db", "slow", Map.of());
             done(store.commit(SampleTransactions.of("main", epoch, change(over))));
             done(store.commit(SampleTransactions.diagnostics("main", epoch, List.of(trace))));
@@ -111,7 +111,7 @@ class SqlStoreTest {
     void queriesWithAZeroCharacterFindTheStoredText() {
         try (Store store = backing.open(data)) {
             long epoch = store.claim("main").epoch();
-            Life odd = life("main", "n\0", 1, 2, AlertState.FIRING);
+            StoredAlert odd = life("main", "n\0", 1, 2, AlertState.FIRING);
             done(store.commit(SampleTransactions.of("main", epoch, change(odd))));
             assertThat(store.history().life("\0")).isEmpty();
             assertThat(store.history().life(odd.alert().id())).isPresent();
@@ -144,8 +144,8 @@ class SqlStoreTest {
 
     @Test
     void acknowledgedAlertIsRememberedAfterATakeoverUntilItsEnd() throws SQLException {
-        Life open = life("main", "n1", 1, 2, AlertState.ACKNOWLEDGED);
-        Life over = life("main", "n2", 1, 2, AlertState.RESOLVED);
+        StoredAlert open = life("main", "n1", 1, 2, AlertState.ACKNOWLEDGED);
+        StoredAlert over = life("main", "n2", 1, 2, AlertState.RESOLVED);
         try (Store store = backing.open(data)) {
             done(store.outbox().acquire("slack"));
             done(store.commit(SampleTransactions.of(

@@ -10,8 +10,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.StoredAlert;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -43,7 +43,7 @@ class SqliteDamageTest {
                         SampleTransactions.of("main", epoch, change(life("main", "x" + i, 1, 1, AlertState.FIRING)))));
             }
             damage();
-            Life firing = life("main", "n1", 1, 2, AlertState.FIRING);
+            StoredAlert firing = life("main", "n1", 1, 2, AlertState.FIRING);
             CompletionStage<Void> fired = store.commit(
                     SampleTransactions.of(
                             "main",

@@ -12,12 +12,12 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.Slow;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.DebugTrace;
 import io.tocsin.model.Head;
-import io.tocsin.model.Life;
 import io.tocsin.model.Telemetry;
 import io.tocsin.platform.files.NativeLibraries;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.StoredAlert;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -84,7 +84,7 @@ class SqliteFileTest {
     void committedDataSurvivesAKill() throws IOException {
         Path killed = dir.resolve("killed");
         Path copy = Files.createDirectory(dir.resolve("copy"));
-        Life firing = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert firing = life("main", "n1", 1, 2, AlertState.FIRING);
         try (SqlStore store = openMade(killed)) {
             long epoch = store.claim("main").epoch();
             done(store.commit(SampleTransactions.of(
@@ -177,8 +177,8 @@ class SqliteFileTest {
 
     @Test
     void storeWritesElsewhereWhileItsDirectoryIsReadOnly() throws Exception {
-        Life firing = life("main", "n1", 1, 2, AlertState.FIRING);
-        Life later = life("main", "n2", 1, 2, AlertState.FIRING);
+        StoredAlert firing = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert later = life("main", "n2", 1, 2, AlertState.FIRING);
         try (SqlStore store = openMade(dir)) {
             long epoch = store.claim("main").epoch();
             done(store.commit(SampleTransactions.of("main", epoch, change(firing))));
@@ -216,8 +216,8 @@ class SqliteFileTest {
 
     @Test
     void newClusterIsMonitoredOnACopyWhenTheDiskHasFilled() throws Exception {
-        Life waiting = life("main", "n1", 1, 2, AlertState.FIRING);
-        Life other = life("new", "n2", 1, 2, AlertState.FIRING);
+        StoredAlert waiting = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert other = life("new", "n2", 1, 2, AlertState.FIRING);
         try (SqlStore store = openMade(dir)) {
             long epoch = store.claim("main").epoch();
             FullDisk.fill(dir);
@@ -276,7 +276,7 @@ class SqliteFileTest {
         Files.delete(dir.resolve("tocsin.lock"));
         Path noLock = Files.createDirectories(dir.resolve("tocsin.lock/x"));
         Path noDatabase = Files.createDirectories(dir.resolve("tocsin.db-shm/x"));
-        Life firing = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert firing = life("main", "n1", 1, 2, AlertState.FIRING);
         Path elsewhere;
         try (SqlStore store = open(dir)) {
             done(store.commit(SampleTransactions.of("main", store.claim("main").epoch(), change(firing))));
@@ -354,7 +354,7 @@ class SqliteFileTest {
 
     @Test
     void closeWritesWaitingTransactions() {
-        Life firing = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert firing = life("main", "n1", 1, 2, AlertState.FIRING);
         Thread closer = Thread.currentThread();
         AtomicBoolean closing = new AtomicBoolean();
         try (SqlStore store = openMade(dir)) {
@@ -516,9 +516,9 @@ class SqliteFileTest {
 
     @Test
     void schemaOfTheFirstVersionIsMigrated() throws SQLException {
-        Life fired =
+        StoredAlert fired =
                 SampleTransactions.withRules(life("main", "n1", 1, 1, AlertState.FIRING), "memory is above 85 percent");
-        Life over = SampleTransactions.resolvedBy(life("main", "n2", 1, 1, AlertState.RESOLVED), "ann");
+        StoredAlert over = SampleTransactions.resolvedBy(life("main", "n2", 1, 1, AlertState.RESOLVED), "ann");
         try (SqlStore store = openMade(dir)) {
             long epoch = store.claim("main").epoch();
             done(store.commit(SampleTransactions.of("main", epoch, change(fired), change(over))));
@@ -632,7 +632,7 @@ class SqliteFileTest {
     void unreadableAlertStopsTheTakeover() throws SQLException {
         try (SqlStore store = openMade(dir)) {
             long epoch = store.claim("main").epoch();
-            Life firing = life("main", "n1", 1, 2, AlertState.FIRING);
+            StoredAlert firing = life("main", "n1", 1, 2, AlertState.FIRING);
             done(store.commit(SampleTransactions.of("main", epoch, change(firing))));
             sql(dir.resolve("tocsin.db"), "UPDATE alert SET document = '{'");
             assertThatThrownBy(() -> store.claim("main"))

@@ -14,39 +14,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.display.RuleInfo;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.DebugTrace;
-import io.tocsin.model.Episode;
-import io.tocsin.model.GroupState;
 import io.tocsin.model.Head;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.OutageResponse;
-import io.tocsin.model.Paging;
 import io.tocsin.model.Reading;
-import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Resolution;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
-import io.tocsin.model.Schedule;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Sha256;
-import io.tocsin.model.Silence;
-import io.tocsin.model.StateHistory;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
-import io.tocsin.model.Tracking;
-import io.tocsin.model.Transition;
+import io.tocsin.silence.Silence;
+import io.tocsin.sources.SeenSource;
 import io.tocsin.store.kept.AuditLog;
 import io.tocsin.store.kept.Diagnostics;
 import io.tocsin.store.kept.Note;
@@ -54,6 +40,20 @@ import io.tocsin.store.kept.NoteStore;
 import io.tocsin.store.kept.RecordStore;
 import io.tocsin.store.kept.ServiceIncident;
 import io.tocsin.store.kept.UsedLink;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Episode;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.OutageResponse;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.RecoveryLog;
+import io.tocsin.tracking.StateHistory;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -187,8 +187,8 @@ abstract class StoreContract {
     @Test
     void committedAlertIsRestored() {
         long epoch = store.claim("main").epoch();
-        Life firing = life("main", "n1", 1, 2, AlertState.FIRING);
-        Life over = life("main", "n2", 3, 5, AlertState.RESOLVED);
+        StoredAlert firing = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert over = life("main", "n2", 3, 5, AlertState.RESOLVED);
         done(store.commit(SampleTransactions.of("main", epoch, change(firing, ChangeKind.FIRED), change(over))));
 
         ClusterSnapshot restored = store.claim("main");
@@ -208,8 +208,8 @@ abstract class StoreContract {
         new Random(1).nextBytes(random);
         String labels = Base64.getEncoder().encodeToString(random);
         long epoch = store.claim("main").epoch();
-        Life one = life("main", "n1{token=" + labels + "1}", 1, 2, AlertState.FIRING);
-        Life other = life("main", "n1{token=" + labels + "2}", 1, 2, AlertState.FIRING);
+        StoredAlert one = life("main", "n1{token=" + labels + "1}", 1, 2, AlertState.FIRING);
+        StoredAlert other = life("main", "n1{token=" + labels + "2}", 1, 2, AlertState.FIRING);
         done(store.commit(SampleTransactions.of("main", epoch, change(one), change(other))));
 
         assertThat(store.claim("main").open()).containsExactlyInAnyOrder(one, other);
@@ -219,10 +219,10 @@ abstract class StoreContract {
     void claimReturnsAlertsResolvedInTheLastHour() {
         long epoch = store.claim("main").epoch();
         store.claim("other");
-        Life old = life("main", "n1", 1, 5, AlertState.RESOLVED, at(-3601), "m");
-        Life second = life("main", "n1", 3, 5, AlertState.RESOLVED, at(0), "m");
-        Life first = life("main", "n1", 2, 5, AlertState.RESOLVED, at(-3600), "m");
-        Life open = life("main", "n2", 1, 5, AlertState.FIRING, at(0), "m");
+        StoredAlert old = life("main", "n1", 1, 5, AlertState.RESOLVED, at(-3601), "m");
+        StoredAlert second = life("main", "n1", 3, 5, AlertState.RESOLVED, at(0), "m");
+        StoredAlert first = life("main", "n1", 2, 5, AlertState.RESOLVED, at(-3600), "m");
+        StoredAlert open = life("main", "n2", 1, 5, AlertState.FIRING, at(0), "m");
         done(store.commit(
                 SampleTransactions.of("main", epoch, change(old), change(first), change(second), change(open))));
 
@@ -233,8 +233,8 @@ abstract class StoreContract {
     @Test
     void claimReturnsTheLastAlertOfAKeyIfItsEscalationWaitsForAReturn() {
         long epoch = store.claim("main").epoch();
-        Life last = interrupted("n1", 2, 0);
-        Stream<Life> lives = Stream.of(
+        StoredAlert last = interrupted("n1", 2, 0);
+        Stream<StoredAlert> lives = Stream.of(
                 interrupted("n1", 1, -300),
                 last,
                 life("main", "n1", 3, 1, AlertState.PENDING, at(200), "m"),
@@ -252,8 +252,8 @@ abstract class StoreContract {
     @Test
     void claimReturnsTheLastCriticalAlertOfAKeyAlsoWithoutAnEscalation() {
         long epoch = store.claim("main").epoch();
-        Life warning = life("main", "n1", 1, 5, AlertState.RESOLVED, at(0), "m");
-        Life critical = SampleTransactions.withSeverity(
+        StoredAlert warning = life("main", "n1", 1, 5, AlertState.RESOLVED, at(0), "m");
+        StoredAlert critical = SampleTransactions.withSeverity(
                 life("main", "n2", 1, 5, AlertState.RESOLVED, at(0), "m"), Severity.CRITICAL);
         done(store.commit(SampleTransactions.of("main", epoch, change(warning), change(critical))));
 
@@ -264,8 +264,8 @@ abstract class StoreContract {
     void claimReturnsTheLastAlertOfAnOutageLongAfterItsEndWithWhatItsResponsesCover() {
         long epoch = store.claim("main").epoch();
         long other = store.claim("other").epoch();
-        Life last = endedOutage("main", 2, -90_000);
-        Life recent = life("main", "n1", 1, 5, AlertState.RESOLVED, at(0), "m");
+        StoredAlert last = endedOutage("main", 2, -90_000);
+        StoredAlert recent = life("main", "n1", 1, 5, AlertState.RESOLVED, at(0), "m");
         done(store.commit(SampleTransactions.of(
                 "main", epoch, change(endedOutage("main", 1, -95_000)), change(last), change(recent))));
         done(store.commit(SampleTransactions.of("other", other, change(endedOutage("other", 1, 0)))));
@@ -277,9 +277,9 @@ abstract class StoreContract {
     void claimReturnsAPlaceThatHasEndedUnderASilenceInTheLastDay() {
         long epoch = store.claim("main").epoch();
         String silence = OutageResponse.idOfSilence("s");
-        Life silenced =
+        StoredAlert silenced =
                 endedAfterAResponse(new AlertKey("main", "nodes_unreachable", "switch sw1"), 1, -80_000, silence);
-        Stream<Life> lives = Stream.of(
+        Stream<StoredAlert> lives = Stream.of(
                 silenced,
                 endedAfterAResponse(new AlertKey("main", "nodes_unreachable", "switch sw2"), 1, -90_000, silence),
                 endedAfterAResponse(new AlertKey("main", "nodes_silent", "rack r1"), 1, -80_000, "ack ann"),
@@ -290,11 +290,11 @@ abstract class StoreContract {
         assertThat(store.claim("main").interrupted()).containsExactly(silenced);
     }
 
-    private static Life endedOutage(String cluster, long number, long second) {
+    private static StoredAlert endedOutage(String cluster, long number, long second) {
         return endedAfterAResponse(new AlertKey(cluster, "nodes_down", "n1 and others"), number, second, "ack \"ann\"");
     }
 
-    private static Life endedAfterAResponse(AlertKey key, long number, long second, String responseId) {
+    private static StoredAlert endedAfterAResponse(AlertKey key, long number, long second, String responseId) {
         Alert alert = AlertBuilder.of(key, at(second))
                 .id(key.id(number))
                 .node(null)
@@ -310,18 +310,18 @@ abstract class StoreContract {
                 Set.of(new OutageResponse.Routing(Set.of("web:web,600000,0;"), Set.of("web"), Set.of("oncall"))),
                 List.of(List.of(LabelMatcher.parse("team=~web|shop"), LabelMatcher.parse("env!=\"a b\""))),
                 null);
-        return new Life(
+        return new StoredAlert(
                 alert,
                 ModelFixtures.tracking(number, List.of(), null, Set.of(), Set.of())
                         .withResponses(List.of(response)),
                 List.of());
     }
 
-    private static Life interrupted(String node, long number, long second) {
-        Life life = life("main", node, number, 5, AlertState.RESOLVED, at(second), "m");
+    private static StoredAlert interrupted(String node, long number, long second) {
+        StoredAlert life = life("main", node, number, 5, AlertState.RESOLVED, at(second), "m");
         Instant end = life.alert().resolution().at();
         Episode episode = Episode.of(life.alert().key().id(1))
-                .with(new Episode.Interruption(end, 1, end, Schedule.from(end), Set.of("ann"), Map.of()));
+                .with(new Episode.Interruption(end, 1, end, EscalationSchedule.from(end), Set.of("ann"), Map.of()));
         return AlertBuilder.inEpisode(life, number, episode);
     }
 
@@ -338,10 +338,10 @@ abstract class StoreContract {
     void alertsResolvedSinceAnInstantAreFound() {
         long epoch = store.claim("main").epoch();
         long other = store.claim("other").epoch();
-        Life before = life("main", "n1", 1, 5, AlertState.RESOLVED, at(-1), "m");
-        Life since = life("main", "n2", 1, 5, AlertState.RESOLVED, at(0), "m");
-        Life open = life("main", "n3", 1, 5, AlertState.FIRING, at(0), "m");
-        Life elsewhere = life("other", "n2", 1, 5, AlertState.RESOLVED, at(0), "m");
+        StoredAlert before = life("main", "n1", 1, 5, AlertState.RESOLVED, at(-1), "m");
+        StoredAlert since = life("main", "n2", 1, 5, AlertState.RESOLVED, at(0), "m");
+        StoredAlert open = life("main", "n3", 1, 5, AlertState.FIRING, at(0), "m");
+        StoredAlert elsewhere = life("other", "n2", 1, 5, AlertState.RESOLVED, at(0), "m");
         done(store.commit(SampleTransactions.of("main", epoch, change(before), change(since), change(open))));
         done(store.commit(SampleTransactions.of("other", other, change(elsewhere))));
 
@@ -367,7 +367,7 @@ abstract class StoreContract {
     void transactionOfAnOlderEpochIsFenced() {
         long old = store.claim("main").epoch();
         store.claim("main");
-        Life firing = life("main", "n1", 1, 1, AlertState.FIRING);
+        StoredAlert firing = life("main", "n1", 1, 1, AlertState.FIRING);
         assertThatThrownBy(() -> done(store.commit(SampleTransactions.of("main", old, change(firing)))))
                 .isInstanceOf(FencedException.class)
                 .hasMessageContaining("main");
@@ -381,7 +381,7 @@ abstract class StoreContract {
         long old = store.claim("one").epoch();
         store.claim("one");
         long other = store.claim("two").epoch();
-        Life firing = life("two", "n1", 1, 1, AlertState.FIRING);
+        StoredAlert firing = life("two", "n1", 1, 1, AlertState.FIRING);
         var fenced =
                 store.commit(SampleTransactions.of("one", old, change(life("one", "n1", 1, 1, AlertState.FIRING))));
         done(store.commit(SampleTransactions.of("two", other, change(firing))));
@@ -392,7 +392,7 @@ abstract class StoreContract {
     @Test
     void olderRevisionNeverOverwritesANewerOne() {
         long epoch = store.claim("main").epoch();
-        Life newer = life("main", "n1", 1, 7, AlertState.ACKNOWLEDGED);
+        StoredAlert newer = life("main", "n1", 1, 7, AlertState.ACKNOWLEDGED);
         done(store.commit(SampleTransactions.of("main", epoch, change(newer))));
         done(store.commit(SampleTransactions.of("main", epoch, change(life("main", "n1", 1, 6, AlertState.FIRING)))));
         assertThat(store.history().life(newer.alert().id())).contains(newer);
@@ -401,7 +401,7 @@ abstract class StoreContract {
     @Test
     void sameTransactionTwiceChangesNothing() {
         long epoch = store.claim("main").epoch();
-        Life firing = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert firing = life("main", "n1", 1, 2, AlertState.FIRING);
         Transaction transaction = SampleTransactions.of(
                 "main",
                 epoch,
@@ -420,14 +420,14 @@ abstract class StoreContract {
     @Test
     void transitionsAreStoredInOrder() {
         long epoch = store.claim("main").epoch();
-        Life first = life("main", "n1", 1, 1, AlertState.PENDING);
-        Life second = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert first = life("main", "n1", 1, 1, AlertState.PENDING);
+        StoredAlert second = life("main", "n1", 1, 2, AlertState.FIRING);
         Transition escalated = ModelFixtures.transition(
                 second.alert().id(),
                 2,
                 ChangeKind.ESCALATED,
                 at(9),
-                io.tocsin.model.Cause.DEADLINE,
+                io.tocsin.tracking.TransitionCause.DEADLINE,
                 "level 1",
                 "ann",
                 List.of("oncall", "a\\b", "x\ny"));
@@ -441,7 +441,7 @@ abstract class StoreContract {
     @Test
     void lapsedAlertIsDeletedAndItsNumberIsReused() {
         long epoch = store.claim("main").epoch();
-        Life pending = life("main", "n1", 1, 1, AlertState.PENDING);
+        StoredAlert pending = life("main", "n1", 1, 1, AlertState.PENDING);
         done(store.commit(SampleTransactions.of("main", epoch, change(pending, ChangeKind.PENDING))));
         done(store.commit(SampleTransactions.of("main", epoch, discard(life("main", "n1", 1, 2, AlertState.PENDING)))));
         assertThat(store.history().life(pending.alert().id())).isEmpty();
@@ -452,7 +452,7 @@ abstract class StoreContract {
     @Test
     void lapseAndNextLifeInOneGroupLeaveTheNextLife() {
         long epoch = store.claim("main").epoch();
-        Life again = life("main", "n1", 1, 1, AlertState.PENDING, at(60), "again");
+        StoredAlert again = life("main", "n1", 1, 1, AlertState.PENDING, at(60), "again");
         store.commit(SampleTransactions.of(
                 "main", epoch, change(life("main", "n1", 1, 1, AlertState.PENDING), ChangeKind.PENDING)));
         store.commit(SampleTransactions.of("main", epoch, discard(life("main", "n1", 1, 2, AlertState.PENDING))));
@@ -465,9 +465,9 @@ abstract class StoreContract {
     @Test
     void lapseAndNextLifeInOneTransactionLeaveTheNextLife() {
         long epoch = store.claim("main").epoch();
-        Life lapsed = life("main", "n1", 1, 1, AlertState.PENDING);
+        StoredAlert lapsed = life("main", "n1", 1, 1, AlertState.PENDING);
         done(store.commit(SampleTransactions.of("main", epoch, change(lapsed, ChangeKind.PENDING))));
-        Life again = life("main", "n1", 1, 4, AlertState.FIRING, at(60), "again");
+        StoredAlert again = life("main", "n1", 1, 4, AlertState.FIRING, at(60), "again");
         List<Transition> transitions = List.of(
                 SampleTransactions.transition(
                         life("main", "n1", 1, 3, AlertState.PENDING, at(60), "again"), ChangeKind.PENDING),
@@ -492,7 +492,7 @@ abstract class StoreContract {
     @Test
     void lateDiscardInTheGroupOfTheAlertThatFiredDoesNotTouchIt() {
         long epoch = store.claim("main").epoch();
-        Life firing = life("main", "n1", 1, 3, AlertState.FIRING);
+        StoredAlert firing = life("main", "n1", 1, 3, AlertState.FIRING);
         store.commit(SampleTransactions.of(
                 "main",
                 epoch,
@@ -507,7 +507,7 @@ abstract class StoreContract {
     void nextLifeUnderTheIdOfALapsedOneReplacesItThoughItsRevisionIsLower() {
         long epoch = store.claim("main").epoch();
         done(store.commit(SampleTransactions.of("main", epoch, change(life("main", "n1", 1, 3, AlertState.PENDING)))));
-        Life again = life("main", "n1", 1, 1, AlertState.PENDING, at(60), "again");
+        StoredAlert again = life("main", "n1", 1, 1, AlertState.PENDING, at(60), "again");
         done(store.commit(SampleTransactions.of("main", epoch, change(again))));
         assertThat(store.history().life(again.alert().id())).contains(again);
     }
@@ -515,7 +515,7 @@ abstract class StoreContract {
     @Test
     void lateDiscardDoesNotTouchAnAlertThatFired() {
         long epoch = store.claim("main").epoch();
-        Life firing = life("main", "n1", 1, 3, AlertState.FIRING);
+        StoredAlert firing = life("main", "n1", 1, 3, AlertState.FIRING);
         done(store.commit(SampleTransactions.of("main", epoch, change(firing))));
         done(store.commit(SampleTransactions.of("main", epoch, discard(life("main", "n1", 1, 2, AlertState.PENDING)))));
         assertThat(store.history().life(firing.alert().id())).contains(firing);
@@ -524,7 +524,7 @@ abstract class StoreContract {
     @Test
     void livesOutliveTheirAlerts() {
         long epoch = store.claim("main").epoch();
-        Life over = life("main", "n1", 4, 9, AlertState.RESOLVED);
+        StoredAlert over = life("main", "n1", 4, 9, AlertState.RESOLVED);
         done(store.commit(SampleTransactions.of(
                 "main",
                 epoch,
@@ -541,7 +541,7 @@ abstract class StoreContract {
     @Test
     void alertThatWaitsForTheReportAboutAMaintenanceIsNotPurged() {
         long epoch = store.claim("main").epoch();
-        Life ended = life("main", "n1", 1, 3, AlertState.RESOLVED).reportingTo(Set.of("slack"));
+        StoredAlert ended = life("main", "n1", 1, 3, AlertState.RESOLVED).reportingTo(Set.of("slack"));
         done(store.commit(SampleTransactions.of("main", epoch, change(ended, ChangeKind.RESOLVED))));
         store.purge(at(0).plus(Duration.ofDays(4000)));
         assertThat(store.claim("main").unreported()).containsExactly(ended);
@@ -550,7 +550,7 @@ abstract class StoreContract {
     @Test
     void openAlertsAreNeverPurged() {
         long epoch = store.claim("main").epoch();
-        Life firing = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert firing = life("main", "n1", 1, 2, AlertState.FIRING);
         done(store.commit(SampleTransactions.of("main", epoch, change(firing))));
         assertThat(store.purge(at(0).plus(Duration.ofDays(4000)))).isZero();
         assertThat(store.claim("main").open()).containsExactly(firing);
@@ -570,10 +570,10 @@ abstract class StoreContract {
     @Test
     void claimReturnsTheRecoveryActionsOfAlertsThatEndedLately() {
         long epoch = store.claim("main").epoch();
-        Life over = life("main", "n1", 1, 5, AlertState.RESOLVED);
-        Life restarted = new Life(
+        StoredAlert over = life("main", "n1", 1, 5, AlertState.RESOLVED);
+        StoredAlert restarted = new StoredAlert(
                 over.alert(),
-                new Tracking(
+                new LifecycleState(
                         1,
                         List.of(),
                         null,
@@ -585,16 +585,16 @@ abstract class StoreContract {
                         StateHistory.NONE,
                         Set.of(),
                         Map.of(),
-                        Schedule.NONE,
+                        EscalationSchedule.NONE,
                         List.of(),
-                        Paging.NONE,
+                        PagingState.NONE,
                         null,
                         List.of(),
                         GroupState.NONE),
                 List.of());
         Transition begins = ModelFixtures.transition(
-                over.alert().id(), 4, ChangeKind.ROUTED, T0, Cause.DEADLINE, "begins", "restart", List.of());
-        Life other = life("main", "n2", 1, 5, AlertState.RESOLVED);
+                over.alert().id(), 4, ChangeKind.ROUTED, T0, TransitionCause.DEADLINE, "begins", "restart", List.of());
+        StoredAlert other = life("main", "n2", 1, 5, AlertState.RESOLVED);
         done(store.commit(SampleTransactions.of(
                 "main",
                 epoch,
@@ -628,8 +628,8 @@ abstract class StoreContract {
     @Test
     void whatFiredAboutAForgottenNodeIsNoRecurrence() {
         long epoch = store.claim("main").epoch();
-        Life gone = life("main", "n1", 1, 2, AlertState.RESOLVED);
-        Life other = life("main", "n2", 1, 2, AlertState.RESOLVED);
+        StoredAlert gone = life("main", "n1", 1, 2, AlertState.RESOLVED);
+        StoredAlert other = life("main", "n2", 1, 2, AlertState.RESOLVED);
         done(store.commit(SampleTransactions.of("main", epoch, change(gone), change(other))));
         Instant forgottenAt = gone.alert().resolution().at();
         done(store.commit(StoreFixtures.transaction(
@@ -665,7 +665,7 @@ abstract class StoreContract {
         long epoch = store.claim("main").epoch();
         List<String> ids = new ArrayList<>();
         for (int i = 0; i < 25; i++) {
-            Life one = life("main", "n" + i, 1, 1, AlertState.FIRING, at(i / 2), "m");
+            StoredAlert one = life("main", "n" + i, 1, 1, AlertState.FIRING, at(i / 2), "m");
             ids.add(one.alert().id());
             store.commit(SampleTransactions.of("main", epoch, change(one)));
         }
@@ -689,9 +689,9 @@ abstract class StoreContract {
     void alertsAreFilteredByTheirFields() {
         long epoch = store.claim("main").epoch();
         long other = store.claim("other").epoch();
-        Life firing = life("main", "n1", 1, 1, AlertState.FIRING);
-        Life over = life("main", "n2", 1, 1, AlertState.RESOLVED);
-        Life elsewhere = life("other", "n1", 1, 1, AlertState.FIRING);
+        StoredAlert firing = life("main", "n1", 1, 1, AlertState.FIRING);
+        StoredAlert over = life("main", "n2", 1, 1, AlertState.RESOLVED);
+        StoredAlert elsewhere = life("other", "n1", 1, 1, AlertState.FIRING);
         store.commit(SampleTransactions.of("main", epoch, change(firing), change(over)));
         done(store.commit(SampleTransactions.of("other", other, change(elsewhere))));
         assertThat(store.history()
@@ -818,8 +818,8 @@ abstract class StoreContract {
     @Test
     void textSearchIgnoresCase() {
         long epoch = store.claim("main").epoch();
-        Life disk = life("main", "n1/Data", 1, 1, AlertState.FIRING, at(0), "disk 50%_full \"now\" on Größe");
-        Life memory = life("main", "n2", 1, 1, AlertState.FIRING, at(1), "memory at 90 %");
+        StoredAlert disk = life("main", "n1/Data", 1, 1, AlertState.FIRING, at(0), "disk 50%_full \"now\" on Größe");
+        StoredAlert memory = life("main", "n2", 1, 1, AlertState.FIRING, at(1), "memory at 90 %");
         done(store.commit(SampleTransactions.of("main", epoch, change(disk), change(memory))));
         for (String text : List.of("DISK", "n1/data", "50%_", "\"NOW\"", "GRÖSSE".replace("SS", "ß"), "größe")) {
             assertThat(found(text)).as(text).containsExactly(disk.alert());
@@ -833,8 +833,8 @@ abstract class StoreContract {
     @Test
     void matchingAlertsAreCountedWhateverTheLimit() {
         long epoch = store.claim("main").epoch();
-        Life one = life("main", "n1", 1, 1, AlertState.FIRING, at(0), "memory at 90 %");
-        Life other = life("main", "n2", 1, 1, AlertState.FIRING, at(1), "memory at 90 %");
+        StoredAlert one = life("main", "n1", 1, 1, AlertState.FIRING, at(0), "memory at 90 %");
+        StoredAlert other = life("main", "n2", 1, 1, AlertState.FIRING, at(1), "memory at 90 %");
         done(store.commit(SampleTransactions.of("main", epoch, change(one), change(other))));
         History.Query firing = new History.Query(Set.of(AlertState.FIRING), null, "main", null, null, null, 1);
         assertThat(store.history().count(firing)).isEqualTo(2);
@@ -875,9 +875,9 @@ abstract class StoreContract {
     @Test
     void alertsAreFoundByKey() {
         long epoch = store.claim("a/b").epoch();
-        Life first = life("a/b", "n1/c", 1, 1, AlertState.RESOLVED);
-        Life second = life("a/b", "n1/c", 2, 1, AlertState.FIRING, at(5), "again");
-        Life other = life("a/b", "n1", 1, 1, AlertState.FIRING);
+        StoredAlert first = life("a/b", "n1/c", 1, 1, AlertState.RESOLVED);
+        StoredAlert second = life("a/b", "n1/c", 2, 1, AlertState.FIRING, at(5), "again");
+        StoredAlert other = life("a/b", "n1", 1, 1, AlertState.FIRING);
         done(store.commit(SampleTransactions.of("a/b", epoch, change(first), change(second), change(other))));
         assertThat(ofKey("a/b/memory_usage/n1/c")).containsExactly(second.alert(), first.alert());
         assertThat(ofKey("a/b/memory_usage/n1")).containsExactly(other.alert());
@@ -888,7 +888,7 @@ abstract class StoreContract {
     @Test
     void alertsAreFoundByEachBeginningOfTheirId() {
         long epoch = store.claim("main").epoch();
-        List<Life> lives = new ArrayList<>();
+        List<StoredAlert> lives = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             lives.add(life("main", "n" + i / 2, 1 + i % 2, 1, AlertState.RESOLVED, at(i), "over"));
         }
@@ -951,11 +951,11 @@ abstract class StoreContract {
     @Test
     void statisticsCountAlertsThatFiredInTheirPeriod() {
         long epoch = store.claim("main").epoch();
-        Life early = life("main", "n0", 1, 1, AlertState.FIRING, at(-10), "m");
-        Life firing = life("main", "n1", 1, 1, AlertState.FIRING);
-        Life answered = life("main", "n2", 1, 1, AlertState.ACKNOWLEDGED);
-        Life over = life("main", "n2", 1, 2, AlertState.RESOLVED);
-        Life pending = life("main", "n3", 1, 1, AlertState.PENDING);
+        StoredAlert early = life("main", "n0", 1, 1, AlertState.FIRING, at(-10), "m");
+        StoredAlert firing = life("main", "n1", 1, 1, AlertState.FIRING);
+        StoredAlert answered = life("main", "n2", 1, 1, AlertState.ACKNOWLEDGED);
+        StoredAlert over = life("main", "n2", 1, 2, AlertState.RESOLVED);
+        StoredAlert pending = life("main", "n3", 1, 1, AlertState.PENDING);
         store.commit(SampleTransactions.of(
                 "main",
                 epoch,
@@ -983,9 +983,9 @@ abstract class StoreContract {
     @Test
     void statisticsUseTheRulesUnderAnAlertWhenItFired() {
         long epoch = store.claim("main").epoch();
-        Life pending = withRules(life("main", "n0", 1, 1, AlertState.PENDING), "never fired");
-        Life warning = withRules(life("main", "n1", 1, 1, AlertState.PENDING), "too soon");
-        Life both = withRules(life("main", "n2", 1, 1, AlertState.FIRING), "warning", "critical");
+        StoredAlert pending = withRules(life("main", "n0", 1, 1, AlertState.PENDING), "never fired");
+        StoredAlert warning = withRules(life("main", "n1", 1, 1, AlertState.PENDING), "too soon");
+        StoredAlert both = withRules(life("main", "n2", 1, 1, AlertState.FIRING), "warning", "critical");
         done(store.commit(SampleTransactions.of("main", epoch, change(pending), change(warning), change(both))));
         done(store.commit(SampleTransactions.of(
                 "main", epoch, change(withRules(life("main", "n1", 1, 2, AlertState.FIRING), "warning")))));
@@ -1001,8 +1001,8 @@ abstract class StoreContract {
     @Test
     void alertResolvedByAUserIsMutedUntilItIsClear() {
         long epoch = store.claim("main").epoch();
-        Life muted = resolvedBy(life("main", "n1", 1, 3, AlertState.RESOLVED), "ann");
-        Life normal = life("main", "n2", 1, 3, AlertState.RESOLVED);
+        StoredAlert muted = resolvedBy(life("main", "n1", 1, 3, AlertState.RESOLVED), "ann");
+        StoredAlert normal = life("main", "n2", 1, 3, AlertState.RESOLVED);
         done(store.commit(SampleTransactions.of("main", epoch, change(muted), change(normal))));
         store.claim("other");
         assertThat(store.claim("other").muted()).isEmpty();
@@ -1116,14 +1116,14 @@ abstract class StoreContract {
         assertThat(actions(null, null, null)).containsExactly("b");
     }
 
-    private Optional<Note> note(String id, Life on, long second, Note.Verdict verdict, String message) {
+    private Optional<Note> note(String id, StoredAlert on, long second, Note.Verdict verdict, String message) {
         Note note = new Note(id, on.alert().id(), on.alert().key(), at(second), "ann", verdict, message);
         return done(store.notes().add(note));
     }
 
     @Test
     void verdictWrittenLastCountsThoughAClockIsBehind() {
-        Life alert = life("main", "n1", 1, 1, AlertState.RESOLVED);
+        StoredAlert alert = life("main", "n1", 1, 1, AlertState.RESOLVED);
         String id = alert.alert().id();
         note("c", alert, 60, Note.Verdict.REAL, "");
         note("b", alert, 10, Note.Verdict.NOISE, "");
@@ -1145,8 +1145,8 @@ abstract class StoreContract {
 
     @Test
     void previousNoteIsTheLastTextOnAnEarlierAlertOfTheKey() {
-        Life ninth = life("main", "n1", 9, 1, AlertState.RESOLVED);
-        Life tenth = life("main", "n1", 10, 1, AlertState.FIRING);
+        StoredAlert ninth = life("main", "n1", 9, 1, AlertState.RESOLVED);
+        StoredAlert tenth = life("main", "n1", 10, 1, AlertState.FIRING);
         note("old", ninth, 1, null, "first guess");
         note("text", ninth, 2, null, "the backup");
         note("bare", ninth, 3, Note.Verdict.NOISE, "");
@@ -1160,8 +1160,8 @@ abstract class StoreContract {
     @Test
     void noteOutlivesItsAlertUntilTheAuditLogEndsAndStaysWithAnOpenOne() {
         long epoch = store.claim("main").epoch();
-        Life ended = life("main", "n1", 1, 1, AlertState.RESOLVED);
-        Life open = life("main", "n2", 1, 1, AlertState.FIRING);
+        StoredAlert ended = life("main", "n1", 1, 1, AlertState.RESOLVED);
+        StoredAlert open = life("main", "n2", 1, 1, AlertState.FIRING);
         done(store.commit(SampleTransactions.of("main", epoch, change(ended), change(open))));
         note("ended", ended, 0, null, "renewed by hand");
         note("open", open, 0, null, "known");
@@ -1176,7 +1176,7 @@ abstract class StoreContract {
 
     @Test
     void sameWordsAreOneNoteInARetryAndTwoAfterAnHour() {
-        Life alert = life("main", "n1", 1, 1, AlertState.FIRING);
+        StoredAlert alert = life("main", "n1", 1, 1, AlertState.FIRING);
         note("first", alert, 0, null, "still waiting");
 
         assertThat(note("retry", alert, 20, null, "still waiting").map(Note::id))
@@ -1187,7 +1187,7 @@ abstract class StoreContract {
 
     @Test
     void notesOnAnAlertAreLimited() {
-        Life alert = life("main", "n1", 1, 1, AlertState.FIRING);
+        StoredAlert alert = life("main", "n1", 1, 1, AlertState.FIRING);
         for (int i = 0; i < NoteStore.MOST_PER_ALERT; i++) {
             assertThat(note("n" + i, alert, i, null, "text " + i)).isPresent();
         }
@@ -1351,7 +1351,7 @@ abstract class StoreContract {
     @Test
     void skippedNotificationIsKeptAndNeverDue() {
         long epoch = store.claim("main").epoch();
-        Life life = life("main", "n1", 1, 1, AlertState.FIRING);
+        StoredAlert life = life("main", "n1", 1, 1, AlertState.FIRING);
         Notification skipped = new Notification(
                         life.alert(),
                         "log",
@@ -1381,7 +1381,7 @@ abstract class StoreContract {
                 });
         assertThat(store.history().stats(T0, T0.plusSeconds(86_400)).suppressed())
                 .containsExactly(Map.entry("log", 1L));
-        Life later = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert later = life("main", "n1", 1, 2, AlertState.FIRING);
         done(store.commit(SampleTransactions.of(
                 "main",
                 epoch,

@@ -1,8 +1,8 @@
 package io.tocsin.store;
 
-import io.tocsin.model.Notification;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Telemetry;
+import io.tocsin.sources.SeenSource;
+import io.tocsin.tracking.Notification;
 import java.time.Instant;
 import java.util.List;
 

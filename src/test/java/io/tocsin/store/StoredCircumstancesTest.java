@@ -5,14 +5,14 @@ import static io.tocsin.store.SampleTransactions.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.Circumstance.Kind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Transition;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.Circumstance.Kind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.TransitionCause;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The circumstances of the history are fields. Only a row of an earlier release is read from its sentence. */
 class StoredCircumstancesTest {
-    private static final Life LIFE = SampleTransactions.life("main", "n1", 1, 2, AlertState.FIRING);
+    private static final StoredAlert LIFE = SampleTransactions.life("main", "n1", 1, 2, AlertState.FIRING);
     private static final List<Circumstance> HANDED_ON = List.of(Circumstance.of(Kind.HANDED_ON));
 
     @TempDir
@@ -74,7 +74,7 @@ class StoredCircumstancesTest {
     private void write(String detail, List<Circumstance> circumstances, NotificationState state) {
         ChangeKind kind = ChangeKind.ROUTED;
         var transition = new Transition(
-                LIFE.alert().id(), 2, kind, null, T0, Cause.COMMAND, detail, null, List.of(), circumstances);
+                LIFE.alert().id(), 2, kind, null, T0, TransitionCause.COMMAND, detail, null, List.of(), circumstances);
         var notification = new Notification(
                 LIFE.alert(),
                 "slack",

@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 import io.tocsin.Release;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.oncall.OnCall;
@@ -23,6 +22,7 @@ import io.tocsin.store.kept.Note;
 import io.tocsin.store.kept.SentMessage;
 import io.tocsin.store.kept.SentMessage.Kind;
 import io.tocsin.store.kept.SentMessage.Outcome;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -80,17 +80,17 @@ class StoredReportsTest {
         return new ProblemFilter(Set.of(), Set.of(), null, null, null, text);
     }
 
-    private static Life ended(String node, Instant since) {
+    private static StoredAlert ended(String node, Instant since) {
         return SampleTransactions.life("main", node, 1, 3, AlertState.RESOLVED, since, "memory at 90 %");
     }
 
-    private static Life because(Life cause, Life life) {
+    private static StoredAlert because(StoredAlert cause, StoredAlert life) {
         return life.with(life.alert()
                 .suppressed(new Suppression(
                         Suppression.Kind.CONSEQUENCE, cause.alert().id(), null, "", T0, null)));
     }
 
-    private void write(Life... lives) {
+    private void write(StoredAlert... lives) {
         done(store.commit(SampleTransactions.of(
                 "main",
                 store.claim("main").epoch(),
@@ -121,8 +121,8 @@ class StoredReportsTest {
 
     @Test
     void consequencesFoldUnderTheirRootAlsoAsAnEarlierVersionStoredThem() throws SQLException {
-        Life root = ended("switch", T0);
-        Life node = because(root, ended("n1", T0.plusSeconds(3600)));
+        StoredAlert root = ended("switch", T0);
+        StoredAlert node = because(root, ended("n1", T0.plusSeconds(3600)));
         write(root, node, because(node, ended("disk", T0.plusSeconds(3601))), ended("other", T0.plusSeconds(7200)));
         // the root fired before this period
         JsonObject folded = problems("2026-03-01 11:30", ALL);
@@ -142,9 +142,9 @@ class StoredReportsTest {
 
     @Test
     void actionsAndVerdictsDecideWhatIsNeedless() {
-        Life acknowledged = SampleTransactions.life("main", "acked", 1, 2, AlertState.ACKNOWLEDGED);
-        Life real = ended("real", T0);
-        Life noise = SampleTransactions.resolvedBy(ended("noise", T0), "bob");
+        StoredAlert acknowledged = SampleTransactions.life("main", "acked", 1, 2, AlertState.ACKNOWLEDGED);
+        StoredAlert real = ended("real", T0);
+        StoredAlert noise = SampleTransactions.resolvedBy(ended("noise", T0), "bob");
         write(acknowledged, real, noise, ended("ignored", T0));
         write(ended("acked", T0));
         done(store.notes()
@@ -178,7 +178,7 @@ class StoredReportsTest {
             // the first one ended long before the others
             Instant since = T0.plusSeconds(life == 1 ? 0 : 3600 + 300L * life);
             AlertState state = life == 4 ? AlertState.ACKNOWLEDGED : AlertState.RESOLVED;
-            Life one = SampleTransactions.life("main", "n1", life, 3, state, since, "down");
+            StoredAlert one = SampleTransactions.life("main", "n1", life, 3, state, since, "down");
             write(one.with(
                     AlertBuilder.like(one.alert()).severity(Severity.CRITICAL).alert()));
         }
@@ -191,7 +191,7 @@ class StoredReportsTest {
 
     @Test
     void labelThatBeginsLikeAFormulaStaysText() {
-        Life life = ended("n1", T0);
+        StoredAlert life = ended("n1", T0);
         write(life.with(life.alert().labelled(Map.of("team", "=HYPERLINK(\"x\",1)", "z", "a;@b"), List.of())));
 
         assertThat(reports.problemsCsv(period("90d"), ALL).await().toString())
@@ -274,7 +274,7 @@ class StoredReportsTest {
     @Test
     @Release
     void fiftyThousandAlertsAreCompleteAndOneMoreIsCutShort() throws SQLException {
-        Life life = SampleTransactions.withRules(ended("n0", T0), "memory is high");
+        StoredAlert life = SampleTransactions.withRules(ended("n0", T0), "memory is high");
         write(life.with(life.alert().labelled(Map.of("team", "db", "env", "prod"), List.of())));
         String numbers =
                 "WITH RECURSIVE n (i) AS (SELECT CAST(1 AS BIGINT) UNION ALL SELECT i + 1 FROM n WHERE i < 49999) ";

@@ -1,7 +1,7 @@
 package io.tocsin.store;
 
-import io.tocsin.bus.LifeJson;
-import io.tocsin.model.Life;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.json.StoredAlertJson;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -74,8 +74,8 @@ final class Version7 {
     /** Writes all alerts as text, with a copy in each notification, and leaves the schema as it is. */
     static void writeTexts(Connection connection) throws SQLException {
         PackedLife packed = new PackedLife();
-        LifeJson json = new LifeJson();
-        Map<String, Life> lives = new HashMap<>();
+        StoredAlertJson json = new StoredAlertJson();
+        Map<String, StoredAlert> lives = new HashMap<>();
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SELECT id, packed FROM alert WHERE document = ''")) {
             while (row.next()) {
@@ -86,8 +86,8 @@ final class Version7 {
                         + " because = ?, packed = NULL, message = NULL, other_rules = NULL WHERE id = ?");
                 PreparedStatement copies =
                         connection.prepareStatement("UPDATE notification SET document = ? WHERE alert_id = ?")) {
-            for (Map.Entry<String, Life> entry : lives.entrySet()) {
-                Life life = entry.getValue();
+            for (Map.Entry<String, StoredAlert> entry : lives.entrySet()) {
+                StoredAlert life = entry.getValue();
                 alert.setString(1, json.alert(life.alert()));
                 alert.setString(2, json.tracking(life.tracking()));
                 alert.setString(3, json.because(life.because()));

@@ -12,14 +12,14 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.Slow;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.DebugTrace;
 import io.tocsin.model.Head;
-import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Telemetry;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -78,7 +78,7 @@ class WriteThreadTest {
     @Test
     void commitIsRetriedWhileTheDatabaseIsLocked() throws Exception {
         long epoch = store.claim("main").epoch();
-        Life firing = life("main", "n1", 1, 2, AlertState.FIRING);
+        StoredAlert firing = life("main", "n1", 1, 2, AlertState.FIRING);
         CompletionStage<Void> commit;
         try (Connection other = lockedByAnother()) {
             commit = store.commit(SampleTransactions.of("main", epoch, change(firing)));
@@ -130,7 +130,7 @@ class WriteThreadTest {
     void fullQueueRefusesOutcomesAtOnceAndCountsThem() throws Exception {
         long epoch = store.claim("main").epoch();
         done(store.outbox().acquire("slack"));
-        Life life = life("main", "n1", 1, 1, AlertState.FIRING);
+        StoredAlert life = life("main", "n1", 1, 1, AlertState.FIRING);
         Notification sent = notification(life, "slack", ChangeKind.FIRED, true, T0);
         done(store.commit(
                 SampleTransactions.of("main", epoch, List.of(change(life, ChangeKind.FIRED)), List.of(sent))));
@@ -187,10 +187,10 @@ class WriteThreadTest {
             for (int i = 0; i < 300; i++) {
                 int number = i;
                 if (i % 100 == 50) {
-                    Life one = life("bad", "n" + i, 1, 1, AlertState.FIRING, UNSTORABLE, "m");
+                    StoredAlert one = life("bad", "n" + i, 1, 1, AlertState.FIRING, UNSTORABLE, "m");
                     bad.add(store.commit(SampleTransactions.of("bad", broken, change(one))));
                 } else {
-                    Life one = life("main", "n" + i, 1, 1, AlertState.FIRING);
+                    StoredAlert one = life("main", "n" + i, 1, 1, AlertState.FIRING);
                     CompletionStage<Void> commit = store.commit(SampleTransactions.of("main", epoch, change(one)));
                     good.add(i);
                     commit.thenRun(() -> completed.add(number));
@@ -217,7 +217,7 @@ class WriteThreadTest {
         List<CompletionStage<Void>> others = new ArrayList<>();
         try (Connection lock = lockedByAnother()) {
             for (int i = 0; i < 20; i++) {
-                Life one = life("main", "n" + i, 1, 1, AlertState.FIRING, i == 7 ? UNSTORABLE : T0, "m");
+                StoredAlert one = life("main", "n" + i, 1, 1, AlertState.FIRING, i == 7 ? UNSTORABLE : T0, "m");
                 commits.add(store.commit(SampleTransactions.of("main", epoch, change(one))));
                 others.add(store.commit(SampleTransactions.of(
                         "other", other, change(life("other", "n" + i, 1, 1, AlertState.FIRING)))));
@@ -242,7 +242,7 @@ class WriteThreadTest {
     void rowThatTheSchemaRefusesFailsItsTransactionOnly() {
         long epoch = store.claim("main").epoch();
         long other = store.claim("other").epoch();
-        Life firing = life("main", "n1", 1, 1, AlertState.FIRING);
+        StoredAlert firing = life("main", "n1", 1, 1, AlertState.FIRING);
         var broken = ModelFixtures.seenSource(null, "ping", T0, false, 1, 0);
         CompletionStage<Void> bad =
                 store.commit(SampleTransactions.sources("other", other, List.of(broken), List.of()));
@@ -291,14 +291,14 @@ class WriteThreadTest {
     @Test
     void unreadableNotificationDoesNotBlockOthers() throws SQLException {
         long epoch = store.claim("main").epoch();
-        Life first = life("main", "n1", 1, 1, AlertState.FIRING);
+        StoredAlert first = life("main", "n1", 1, 1, AlertState.FIRING);
         tell(epoch, first);
         try (Connection other = backing.connect(dir);
                 Statement statement = other.createStatement()) {
             statement.execute("UPDATE notification SET document = '{'");
         }
         done(store.outbox().acquire("slack"));
-        Life second = life("main", "n2", 1, 1, AlertState.FIRING);
+        StoredAlert second = life("main", "n2", 1, 1, AlertState.FIRING);
         tell(epoch, second);
         assertThat(done(store.outbox().due("slack", T0, 10, Set.of())))
                 .extracting(Notification::alertId)
@@ -306,7 +306,7 @@ class WriteThreadTest {
         await().until(() -> store.outbox().backlog("slack") == 1);
     }
 
-    private void tell(long epoch, Life life) {
+    private void tell(long epoch, StoredAlert life) {
         done(store.commit(SampleTransactions.of(
                 "main",
                 epoch,
@@ -325,7 +325,7 @@ class WriteThreadTest {
             List<Transaction.Change> changes = new ArrayList<>();
             List<Notification> told = new ArrayList<>();
             for (int j = 0; j < 50; j++, i++) {
-                Life life = life("main", "n" + i, 1, 1, AlertState.FIRING);
+                StoredAlert life = life("main", "n" + i, 1, 1, AlertState.FIRING);
                 changes.add(change(life, ChangeKind.FIRED));
                 told.add(notification(life, "slack", ChangeKind.FIRED, true, T0));
             }

@@ -1,6 +1,6 @@
 package io.tocsin.api.access;
 
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.tocsin.api.access;
 
-import io.tocsin.model.FileText;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
 import io.tocsin.platform.files.FileErrors;
+import io.tocsin.platform.files.FileText;
 import io.tocsin.platform.files.NewFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

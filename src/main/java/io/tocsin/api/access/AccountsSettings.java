@@ -1,6 +1,6 @@
 package io.tocsin.api.access;
 
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import java.nio.file.Path;
 import java.time.Duration;
 

@@ -2,9 +2,9 @@ package io.tocsin.api.access;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.store.kept.AuditLog;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package io.tocsin.api.access;
 
 import io.tocsin.model.BoundedMap;
-import io.tocsin.model.Tokens;
+import io.tocsin.platform.secret.Tokens;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.tocsin.api.access;
 
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Secret;
+import io.tocsin.labels.LabelMatcher;
+import io.tocsin.platform.secret.Secret;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumMap;

@@ -1,10 +1,10 @@
 package io.tocsin.api.access;
 
-import io.tocsin.model.FileText;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Text;
-import io.tocsin.model.Tokens;
 import io.tocsin.platform.files.FileErrors;
+import io.tocsin.platform.files.FileText;
+import io.tocsin.platform.secret.Tokens;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,7 +1,7 @@
 package io.tocsin.api.access;
 
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Tokens;
+import io.tocsin.labels.LabelMatcher;
+import io.tocsin.platform.secret.Tokens;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;

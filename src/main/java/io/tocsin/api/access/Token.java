@@ -1,9 +1,9 @@
 package io.tocsin.api.access;
 
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Text;
-import io.tocsin.model.Tokens;
+import io.tocsin.platform.secret.Tokens;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;

@@ -1,11 +1,12 @@
 package io.tocsin.api.alertmanager;
 
+import io.tocsin.display.ChangesBefore;
+import io.tocsin.display.EffectsText;
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangesBefore;
-import io.tocsin.model.EffectsText;
-import io.tocsin.model.Fingerprint;
+import io.tocsin.model.Change;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.UnknownImpact;
+import io.tocsin.notify.AlertmanagerFingerprint;
 import io.tocsin.silence.MatcherSet;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -38,7 +39,7 @@ final class AlertDocument {
                 .put("startsAt", alert.since().toString())
                 .put("updatedAt", alert.updatedAt().toString())
                 .put("endsAt", now.plus(UNTIL).toString())
-                .put("fingerprint", Fingerprint.of(labels))
+                .put("fingerprint", AlertmanagerFingerprint.of(labels))
                 .put("status", status(alert.suppression(), leaderId));
         Object generator = alert.symptom().context().get(GENERATOR);
         return json.put("generatorURL", generator == null ? "" : generator.toString());
@@ -61,7 +62,7 @@ final class AlertDocument {
     private static JsonObject annotations(Alert alert) {
         JsonObject annotations = new JsonObject().put("summary", alert.message());
         alert.symptom().context().forEach((name, value) -> {
-            if (name.equals(ChangesBefore.CONTEXT) && value instanceof List) {
+            if (name.equals(Change.BEFORE_CONTEXT) && value instanceof List) {
                 annotations.put(name, ChangesBefore.text(alert));
             } else if (!name.equals(GENERATOR) && !name.equals(UnknownImpact.SEVERITY_ASSUMED)) {
                 annotations.put(name, value.toString());

@@ -1,6 +1,6 @@
 package io.tocsin.api.alertmanager;
 
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.silence.MatcherSet;
 import io.vertx.core.MultiMap;
 import io.vertx.core.json.JsonArray;

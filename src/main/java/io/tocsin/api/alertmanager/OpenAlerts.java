@@ -1,9 +1,9 @@
 package io.tocsin.api.alertmanager;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Fingerprint;
 import io.tocsin.model.GroupLink;
 import io.tocsin.model.Limit;
+import io.tocsin.notify.AlertmanagerFingerprint;
 import io.vertx.core.MultiMap;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -56,7 +56,7 @@ public final class OpenAlerts {
      */
     public void add(Alert alert) {
         SortedMap<String, String> labels = AlertDocument.labels(alert);
-        fingerprints.put(alert.id(), Fingerprint.of(labels));
+        fingerprints.put(alert.id(), AlertmanagerFingerprint.of(labels));
         if (query.labels() != null && !query.labels().matches(alert)) {
             return;
         }

@@ -1,6 +1,6 @@
 package io.tocsin.api.alertmanager;
 
-import io.tocsin.bus.ProductVersion;
+import io.tocsin.platform.process.ProductVersion;
 import io.vertx.core.MultiMap;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;

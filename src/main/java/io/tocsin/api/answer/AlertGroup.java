@@ -1,13 +1,13 @@
 package io.tocsin.api.answer;
 
+import io.tocsin.display.EffectsText;
 import io.tocsin.model.Alert;
-import io.tocsin.model.EffectsText;
 import io.tocsin.model.GroupLink;
-import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
-import io.tocsin.model.ShownAlert;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.store.History;
+import io.tocsin.tracking.ShownAlert;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -42,18 +42,18 @@ public record AlertGroup(Alert alert, Alert leader, List<Follower> followers) {
      * @param receiver the one in whose message the person responds; null for the web UI and the API
      * @param scope what that person's account may change
      */
-    public static AlertGroup read(History history, Life life, String receiver, AccountScope scope, Instant now) {
+    public static AlertGroup read(History history, StoredAlert life, String receiver, AccountScope scope, Instant now) {
         Alert alert = life.alert();
         Alert leader = life.link().follows()
-                ? history.life(life.link().leaderId()).map(Life::alert).orElse(null)
+                ? history.life(life.link().leaderId()).map(StoredAlert::alert).orElse(null)
                 : null;
         // an acknowledgement may hold for one affected team alone, and then covers nothing
         boolean holdsForAll = life.tracking().affected().isEmpty();
         boolean mayCover = alert.open() && !alert.acknowledged() && holdsForAll;
         Set<ShownAlert> named = life.tracking().group().mentions().shown(receiver, now);
         List<Follower> followers = history.followers(alert, MOST_FOLLOWERS).stream()
-                .sorted(Comparator.comparing((Life one) -> !EffectsText.isAboutAProbe(one.alert()))
-                        .thenComparing(Life.OLDEST_FIRST))
+                .sorted(Comparator.comparing((StoredAlert one) -> !EffectsText.isAboutAProbe(one.alert()))
+                        .thenComparing(StoredAlert.OLDEST_FIRST))
                 .map(one -> new Follower(
                         one.alert(),
                         EffectsText.of(one.alert(), alert),
@@ -63,7 +63,7 @@ public record AlertGroup(Alert alert, Alert leader, List<Follower> followers) {
     }
 
     /** One that escalates by itself has steps that its leader lacks, so it needs an acknowledgement of its own. */
-    private static boolean wouldBeCovered(Life follower, Set<ShownAlert> named, String receiver) {
+    private static boolean wouldBeCovered(StoredAlert follower, Set<ShownAlert> named, String receiver) {
         boolean wasShown = ShownAlert.of(follower.alert()).orWorse().anyMatch(named::contains)
                 || receiver == null && hadOwnMessage(follower);
         return wasShown
@@ -71,7 +71,7 @@ public record AlertGroup(Alert alert, Alert leader, List<Follower> followers) {
                 && follower.tracking().group().paused();
     }
 
-    private static boolean hadOwnMessage(Life follower) {
+    private static boolean hadOwnMessage(StoredAlert follower) {
         Instant since = follower.severeSince().truncatedTo(ChronoUnit.MICROS);
         return follower.tracking().group().mentions().messages().values().stream()
                 .anyMatch(at -> !at.isBefore(since));

@@ -2,12 +2,12 @@ package io.tocsin.api.answer;
 
 import io.tocsin.api.access.SessionKey;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Tokens;
 import io.tocsin.notify.AckTokens;
 import io.tocsin.notify.AnswerPaths;
 import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.NotificationText;
+import io.tocsin.platform.secret.Tokens;
+import io.tocsin.tracking.Notification;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.tocsin.api.answer;
 
+import io.tocsin.display.AlertLinks;
+import io.tocsin.display.ChangesBefore;
+import io.tocsin.display.EffectsText;
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertLinks;
 import io.tocsin.model.AlertNames;
-import io.tocsin.model.ChangesBefore;
-import io.tocsin.model.EffectsText;
 import io.tocsin.model.GroupLink;
 import io.tocsin.model.Headline;
 import io.tocsin.model.JobOutput;
@@ -16,12 +16,12 @@ import io.tocsin.model.Sha256;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.TeamAcks;
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeText;
 import io.tocsin.monitor.port.NotifiedAlert;
 import io.tocsin.notify.Answer;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.notify.TestPage;
+import io.tocsin.platform.time.TimeText;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,10 +2,10 @@ package io.tocsin.api.answer;
 
 import io.tocsin.api.access.SessionKey;
 import io.tocsin.model.Sha256;
-import io.tocsin.model.Tokens;
-import io.tocsin.model.Transition;
 import io.tocsin.notify.AckTokens;
 import io.tocsin.notify.NamedAlerts;
+import io.tocsin.platform.secret.Tokens;
+import io.tocsin.tracking.Transition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;

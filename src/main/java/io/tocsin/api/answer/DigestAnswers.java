@@ -1,7 +1,6 @@
 package io.tocsin.api.answer;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.port.NotifiedAlert;
 import io.tocsin.monitor.port.Queries;
@@ -10,6 +9,7 @@ import io.tocsin.notify.Digest;
 import io.tocsin.notify.NamedAlerts;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import java.time.Duration;
@@ -40,7 +40,7 @@ public final class DigestAnswers {
 
     private final Answers answers;
     private final Queries queries;
-    private final Function<List<String>, Future<List<Life>>> stored;
+    private final Function<List<String>, Future<List<StoredAlert>>> stored;
     private final Supplier<Instant> now;
 
     /**
@@ -51,7 +51,7 @@ public final class DigestAnswers {
     public DigestAnswers(
             Answers answers,
             Queries queries,
-            Function<List<String>, Future<List<Life>>> stored,
+            Function<List<String>, Future<List<StoredAlert>>> stored,
             Supplier<Instant> now) {
         this.answers = answers;
         this.queries = queries;
@@ -125,14 +125,14 @@ public final class DigestAnswers {
     }
 
     /** @param lives the named alerts as they are stored; empty if the store is unavailable */
-    private State state(NamedAlerts message, JsonArray open, Optional<List<Life>> lives) {
+    private State state(NamedAlerts message, JsonArray open, Optional<List<StoredAlert>> lives) {
         List<NotifiedAlert> present = new ArrayList<>();
         present.addAll(JsonBinder.listFromJson(open, NotifiedAlert.class));
         Set<String> unreported = new HashSet<>(message.severities().keySet());
         present.forEach(alert -> unreported.remove(alert.namedAs()));
         Set<String> unanswered = lives.isEmpty() ? unreported : new HashSet<>();
         List<NotifiedAlert> ended = new ArrayList<>();
-        for (Life life : lives.orElse(List.of())) {
+        for (StoredAlert life : lives.orElse(List.of())) {
             String id = life.alert().id();
             // only an open alert has routes, so one that has resolved stands for no group of a group_by
             NotifiedAlert alert = NotifiedAlert.of(life, message.receiver(), id, "", Duration.ZERO);

@@ -2,10 +2,10 @@ package io.tocsin.api.answer;
 
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertPhase;
 import io.tocsin.model.TeamAcks;
 import io.tocsin.model.Text;
 import io.tocsin.notify.Answer;
+import io.tocsin.tracking.AlertPhase;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;

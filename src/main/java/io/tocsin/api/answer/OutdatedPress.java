@@ -2,10 +2,10 @@ package io.tocsin.api.answer;
 
 import io.tocsin.api.answer.ButtonTokens.Token;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
-import io.tocsin.model.Transition;
 import io.tocsin.store.History;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.util.Optional;
 
 /**
@@ -19,7 +19,7 @@ final class OutdatedPress {
 
     /** Why a press must not acknowledge an alert, such as {@code has got worse}; empty if it may. Blocks. */
     static Optional<String> why(Token token, String alertId, History history) {
-        Alert alert = history.latestReturn(alertId).map(Life::alert).orElse(null);
+        Alert alert = history.latestReturn(alertId).map(StoredAlert::alert).orElse(null);
         if (alert == null) {
             return Optional.of("is no longer stored");
         }

@@ -6,13 +6,13 @@ import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Headline;
-import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.notify.Answer;
 import io.tocsin.notify.ButtonPresses;
 import io.tocsin.notify.TestPage;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.store.History;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
@@ -143,7 +143,7 @@ public final class PressJudge implements ButtonPresses {
 
         private Optional<String> refusal(History history) {
             return OutdatedPress.why(token, id, history).map(why -> {
-                Optional<Alert> latest = history.latestReturn(id).map(Life::alert);
+                Optional<Alert> latest = history.latestReturn(id).map(StoredAlert::alert);
                 return "The alert "
                         + latest.map(alert -> Text.quoted(Headline.of(alert), TITLE))
                                 .orElse(id) + " " + why + "."

@@ -1,7 +1,7 @@
 package io.tocsin.api.answer;
 
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Severity;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.tocsin.api.mcp;
 
-import io.tocsin.bus.ProductVersion;
 import io.tocsin.model.DidYouMean;
+import io.tocsin.platform.process.ProductVersion;
 import io.tocsin.serve.HttpFault;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;

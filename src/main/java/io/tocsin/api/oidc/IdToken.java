@@ -1,7 +1,7 @@
 package io.tocsin.api.oidc;
 
 import io.tocsin.model.Text;
-import io.tocsin.model.Tokens;
+import io.tocsin.platform.secret.Tokens;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -2,7 +2,7 @@ package io.tocsin.api.oidc;
 
 import io.tocsin.api.access.Sessions;
 import io.tocsin.model.Sha256;
-import io.tocsin.model.Tokens;
+import io.tocsin.platform.secret.Tokens;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.tocsin.api.runbook;
 
-import io.tocsin.model.AlertLinks;
+import io.tocsin.display.AlertLinks;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;

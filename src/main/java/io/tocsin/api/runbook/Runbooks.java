@@ -1,8 +1,8 @@
 package io.tocsin.api.runbook;
 
-import io.tocsin.model.FileText;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
+import io.tocsin.platform.files.FileText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

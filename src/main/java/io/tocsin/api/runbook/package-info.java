@@ -1,5 +1,6 @@
 /**
- * Reads the runbooks that rules name, and writes them as HTML. This package imports only {@code model}.
+ * Reads the runbooks that rules name, and writes them as HTML. This package imports only {@code model}, {@code display}
+ * and {@code platform.files}.
  *
  * <h2>Where things are</h2>
  *

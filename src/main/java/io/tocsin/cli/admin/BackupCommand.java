@@ -1,7 +1,6 @@
 package io.tocsin.cli.admin;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tocsin.bus.ProductVersion;
 import io.tocsin.cli.admin.backup.BackupException;
 import io.tocsin.cli.admin.backup.BackupWriter;
 import io.tocsin.cli.admin.backup.DumpCommand;
@@ -9,6 +8,7 @@ import io.tocsin.cli.command.Subcommand;
 import io.tocsin.cli.command.WorkingFolder;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
+import io.tocsin.platform.process.ProductVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.tocsin.cli.admin;
 
 import io.tocsin.cli.output.Exit;
-import io.tocsin.model.FileText;
 import io.tocsin.platform.files.FileErrors;
+import io.tocsin.platform.files.FileText;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;

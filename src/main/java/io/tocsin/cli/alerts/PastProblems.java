@@ -11,7 +11,7 @@ import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.OpenProblem;
 import io.tocsin.cli.output.Table;
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeText;
+import io.tocsin.platform.time.TimeText;
 import io.tocsin.report.ProblemsResponse;
 import io.tocsin.report.ProblemsResponse.Entry;
 import io.tocsin.report.ProblemsResponse.PastAlert;

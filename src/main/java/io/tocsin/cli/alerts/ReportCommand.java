@@ -6,7 +6,7 @@ import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.Table;
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeText;
+import io.tocsin.platform.time.TimeText;
 import io.tocsin.report.ReportResponse;
 import io.tocsin.report.ReportResponse.InterruptionEntry;
 import io.tocsin.report.ReportResponse.Noise;

@@ -14,7 +14,7 @@ import io.tocsin.cli.output.NumberedRuleText;
 import io.tocsin.cli.output.ServerTimes;
 import io.tocsin.cli.output.Table;
 import io.tocsin.evaluate.parse.FactGraph;
-import io.tocsin.model.ChangesBefore;
+import io.tocsin.model.Change;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Text;
 import java.time.DateTimeException;
@@ -347,7 +347,7 @@ public final class WhyCommand extends RemoteCommand {
         }
 
         private static JsonNode changesBefore(JsonNode alert) {
-            return alert.path("context").path(ChangesBefore.CONTEXT);
+            return alert.path("context").path(Change.BEFORE_CONTEXT);
         }
 
         private void routed(JsonNode reasons) {

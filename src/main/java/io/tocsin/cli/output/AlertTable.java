@@ -3,7 +3,7 @@ package io.tocsin.cli.output;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.model.Text;
-import io.tocsin.model.WebhookAlert;
+import io.tocsin.sources.WebhookAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;

@@ -2,10 +2,10 @@ package io.tocsin.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tocsin.bus.AlertJson;
+import io.tocsin.display.EffectsText;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Change;
-import io.tocsin.model.EffectsText;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;

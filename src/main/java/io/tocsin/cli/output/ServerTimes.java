@@ -2,8 +2,8 @@ package io.tocsin.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tocsin.model.TimeText;
-import io.tocsin.model.ZonedFormat;
+import io.tocsin.platform.time.TimeText;
+import io.tocsin.platform.time.ZonedFormat;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;

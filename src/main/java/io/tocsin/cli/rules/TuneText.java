@@ -5,7 +5,7 @@ import io.tocsin.cli.command.Reply;
 import io.tocsin.cli.output.AnsiStyle;
 import io.tocsin.cli.output.Json;
 import io.tocsin.model.Text;
-import io.tocsin.model.ZonedFormat;
+import io.tocsin.platform.time.ZonedFormat;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.tocsin.cli.command.CommandGroup;
 import io.tocsin.cli.command.Subcommand;
 import io.tocsin.cli.output.Json;
 import io.tocsin.config.Kinds;
-import io.tocsin.model.FileText;
+import io.tocsin.platform.files.FileText;
 import io.tocsin.platform.settings.ConfigPage;
 import io.tocsin.platform.settings.ConfigReference;
 import io.tocsin.platform.settings.ConfigSchema;

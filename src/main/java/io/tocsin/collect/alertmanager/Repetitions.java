@@ -1,9 +1,9 @@
 package io.tocsin.collect.alertmanager;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.tocsin.collect.alertmanager;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;

@@ -1,13 +1,13 @@
 package io.tocsin.collect.checkin;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.checkin.CheckInsResponse.Job;
 import io.tocsin.collect.checkin.CheckInsResponse.JobToken;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Text;
-import io.tocsin.model.Tokens;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.platform.secret.Tokens;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;

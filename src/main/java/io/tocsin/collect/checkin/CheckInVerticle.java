@@ -1,8 +1,6 @@
 package io.tocsin.collect.checkin;
 
 import io.tocsin.bus.Address;
-import io.tocsin.bus.LogFamily;
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Finding;
@@ -10,7 +8,9 @@ import io.tocsin.model.Head;
 import io.tocsin.model.JobOutput;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.serve.Routes;
+import io.tocsin.sources.TelemetryBatch;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.DeliveryOptions;

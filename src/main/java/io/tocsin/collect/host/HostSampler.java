@@ -1,9 +1,9 @@
 package io.tocsin.collect.host;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.tocsin.collect.host;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.PollLoop;
 import io.tocsin.collect.SourceReporter;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;

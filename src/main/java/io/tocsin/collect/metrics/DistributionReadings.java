@@ -1,6 +1,5 @@
 package io.tocsin.collect.metrics;
 
-import io.tocsin.model.CounterRate;
 import io.tocsin.model.CounterStep;
 import io.tocsin.model.Head;
 import io.tocsin.model.LatencyMetric;
@@ -9,6 +8,7 @@ import io.tocsin.model.Percentile;
 import io.tocsin.model.Reading;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Text;
+import io.tocsin.sources.CounterRate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

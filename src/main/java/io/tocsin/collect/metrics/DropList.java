@@ -1,6 +1,6 @@
 package io.tocsin.collect.metrics;
 
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Text;
 import io.tocsin.platform.settings.ConfigSection;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.tocsin.collect.metrics;
 
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Wire;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.tocsin.collect.metrics.ExporterSettings.Bucket;
 import io.tocsin.collect.metrics.ExporterSettings.Computed;
 import io.tocsin.collect.metrics.ExporterSettings.Term;
 import io.tocsin.collect.metrics.ExporterSettings.Type;
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.Text;
 import io.tocsin.model.Wire;

@@ -2,7 +2,7 @@ package io.tocsin.collect.metrics;
 
 import io.tocsin.collect.metrics.ExporterSettings.Term;
 import io.tocsin.collect.metrics.Operation.Operator;
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.tocsin.collect.metrics;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.model.Budget;
-import io.tocsin.model.Footprint;
-import io.tocsin.model.Shares;
+import io.tocsin.sources.HeapBudget;
+import io.tocsin.sources.HeapEstimate;
+import io.tocsin.sources.HeapShares;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * The groups of all series of this process, with a bound for the number of series in them. They have {@link Shares} of their own, as
+ * The groups of all series of this process, with a bound for the number of series in them. They have {@link HeapShares} of their own, as
  * they also take series that their protocol has no room to remember. Thread-safe.
  */
 final class GroupRegistry {
@@ -33,20 +33,20 @@ final class GroupRegistry {
     private final Map<Object, SeriesGroup> groups = new ConcurrentHashMap<>();
     private final AtomicLong nextSweep = new AtomicLong();
     private final int max;
-    private final Budget budget;
+    private final HeapBudget budget;
     private final Counter refused;
 
-    private final Shares shares;
+    private final HeapShares shares;
     private int series;
 
     /** The last group that was refused a series; null if there was room again since. */
     private SeriesGroup full;
 
     /** At most so many series, and no more than the budget has room for. */
-    GroupRegistry(int max, Budget budget, MeterRegistry registry) {
+    GroupRegistry(int max, HeapBudget budget, MeterRegistry registry) {
         this.max = max;
         this.budget = budget;
-        this.shares = new Shares(budget, true);
+        this.shares = new HeapShares(budget, true);
         this.refused = registry.counter("tocsin_collect_dropped_total", "source", "metrics", "reason", "max_series");
     }
 
@@ -83,7 +83,7 @@ final class GroupRegistry {
 
     private static long bytes(SeriesGroup group, boolean only) {
         return MEMBER_BYTES
-                + (only ? GROUP_BYTES + Footprint.text(group.origin().labels()) : 0);
+                + (only ? GROUP_BYTES + HeapEstimate.text(group.origin().labels()) : 0);
     }
 
     /** Gives the place of a series back. */

@@ -1,8 +1,8 @@
 package io.tocsin.collect.metrics;
 
-import io.tocsin.model.CounterRate;
 import io.tocsin.model.CounterStep;
 import io.tocsin.model.Metric;
+import io.tocsin.sources.CounterRate;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.HashMap;

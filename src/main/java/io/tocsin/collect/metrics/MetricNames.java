@@ -2,9 +2,9 @@ package io.tocsin.collect.metrics;
 
 import io.tocsin.collect.metrics.ExporterSettings.Computed;
 import io.tocsin.collect.metrics.ExporterSettings.Term;
-import io.tocsin.model.CounterRate;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.ScrapeSign;
+import io.tocsin.labels.LabelMatcher;
+import io.tocsin.sources.CounterRate;
+import io.tocsin.sources.ScrapeHealthMetric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ final class MetricNames {
             boolean onePerNode,
             Waiting waiting,
             String name,
-            ScrapeSign.Kind sign,
+            ScrapeHealthMetric.Kind sign,
             KeptBuckets buckets,
             List<Use> uses) {}
 
@@ -154,11 +154,11 @@ final class MetricNames {
         return ownCluster.test(name) ? List.of(OwnLabels.CLUSTER) : List.of();
     }
 
-    private ScrapeSign.Kind sign(String name) {
+    private ScrapeHealthMetric.Kind sign(String name) {
         if (successSigns.test(name)) {
-            return ScrapeSign.Kind.SUCCESS;
+            return ScrapeHealthMetric.Kind.SUCCESS;
         }
-        return errorSigns.test(name) ? ScrapeSign.Kind.ERROR : ScrapeSign.builtIn(name);
+        return errorSigns.test(name) ? ScrapeHealthMetric.Kind.ERROR : ScrapeHealthMetric.builtIn(name);
     }
 
     private List<Use> uses(String name) {

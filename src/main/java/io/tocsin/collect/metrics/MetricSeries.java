@@ -1,11 +1,11 @@
 package io.tocsin.collect.metrics;
 
-import io.tocsin.model.CounterRate;
 import io.tocsin.model.CounterStep;
 import io.tocsin.model.Head;
-import io.tocsin.model.KeyParts;
 import io.tocsin.model.Metric;
-import io.tocsin.model.ScrapeSign;
+import io.tocsin.sources.CounterRate;
+import io.tocsin.sources.ScrapeHealthMetric;
+import io.tocsin.sources.SeriesKeyParts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,10 +33,10 @@ public final class MetricSeries {
     final WholeHistogram histogram;
 
     /** Shared with other series, as a whole key would take more memory than all else; null until its first reading. */
-    private KeyParts key;
+    private SeriesKeyParts key;
 
     /** Null unless it says whether the page of its target is complete. */
-    private ScrapeSign sign;
+    private ScrapeHealthMetric sign;
 
     private boolean content;
 
@@ -58,7 +58,7 @@ public final class MetricSeries {
     }
 
     /** Sets what it says about its page, before it is used. Returns the series to use, as {@link #IGNORED} is shared. */
-    MetricSeries onPage(ScrapeSign itsSign, boolean isContent) {
+    MetricSeries onPage(ScrapeHealthMetric itsSign, boolean isContent) {
         if (this == IGNORED) {
             return itsSign == null ? this : new MetricSeries(null, null, false, null, null).onPage(itsSign, isContent);
         }
@@ -68,7 +68,7 @@ public final class MetricSeries {
     }
 
     /** What it says about the health of its scrape, also if it is {@link #ignored}; null for most series. */
-    public ScrapeSign sign() {
+    public ScrapeHealthMetric sign() {
         return sign;
     }
 
@@ -164,7 +164,7 @@ public final class MetricSeries {
             }
         }
         if (name != null && Double.isFinite(read)) {
-            KeyParts known = key;
+            SeriesKeyParts known = key;
             Head head = origin.head(
                     batch.observed(at), batch.receivedAt(), batch.ttl(), known == null ? null : known.key(name));
             Metric reading = new Metric(head, name, read, step);

@@ -3,14 +3,14 @@ package io.tocsin.collect.metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.ZfsPools;
-import io.tocsin.model.Budget;
-import io.tocsin.model.CounterRate;
 import io.tocsin.model.Head;
-import io.tocsin.model.KeyParts;
-import io.tocsin.model.ScrapeSign;
-import io.tocsin.model.ServiceInstance;
-import io.tocsin.model.TargetLabels;
 import io.tocsin.model.Text;
+import io.tocsin.sources.CounterRate;
+import io.tocsin.sources.HeapBudget;
+import io.tocsin.sources.ScrapeHealthMetric;
+import io.tocsin.sources.SeriesKeyParts;
+import io.tocsin.sources.ServiceInstance;
+import io.tocsin.sources.TargetLabels;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,13 +41,13 @@ public final class MetricsMapper {
     private final MappingSettings mapping;
     private final Set<String> infoLabels;
     private final int maxSeries;
-    private final Budget budget;
+    private final HeapBudget budget;
     private final MeterRegistry registry;
     private final ZfsPools pools = new ZfsPools();
     private final SharedValues<String> texts = new SharedValues<>();
     private final SharedValues<Set<String>> labelNames = new SharedValues<>();
     private final SharedValues<Origin> origins = new SharedValues<>();
-    private final SharedValues<KeyParts> keys = new SharedValues<>();
+    private final SharedValues<SeriesKeyParts> keys = new SharedValues<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final OwnLabels ownLabels;
     private volatile Exporters exporters;
@@ -72,7 +72,7 @@ public final class MetricsMapper {
             ExporterSettings exporters,
             Set<String> infoLabels,
             int maxSeries,
-            Budget budget,
+            HeapBudget budget,
             MeterRegistry registry) {
         this.mapping = mapping;
         this.infoLabels = Set.copyOf(infoLabels);
@@ -110,7 +110,7 @@ public final class MetricsMapper {
     }
 
     /** For the series that a protocol remembers. */
-    public Budget budget() {
+    public HeapBudget budget() {
         return budget;
     }
 
@@ -147,15 +147,15 @@ public final class MetricsMapper {
         return MetricSeries.IGNORED.onPage(sign(name, type, labels), !WarmUp.isOfRuntime(name));
     }
 
-    private ScrapeSign sign(String name, MetricType type, Map<String, String> labels) {
-        ScrapeSign.Kind kind = exporters.names().of(name).sign();
+    private ScrapeHealthMetric sign(String name, MetricType type, Map<String, String> labels) {
+        ScrapeHealthMetric.Kind kind = exporters.names().of(name).sign();
         boolean gauge = type == MetricType.GAUGE || type == MetricType.UNKNOWN;
         if (kind == null || !gauge) {
             return null;
         }
         Map<String, String> shared = new HashMap<>();
         labels.forEach((label, value) -> shared.put(texts.shared(label), texts.shared(value)));
-        return new ScrapeSign(kind, texts.shared(name), Map.copyOf(shared));
+        return new ScrapeHealthMetric(kind, texts.shared(name), Map.copyOf(shared));
     }
 
     /**
@@ -243,7 +243,7 @@ public final class MetricsMapper {
             listeners.forEach(Runnable::run);
         }
         return new SampleBatch(
-                receivedAt, ttl, pools, ownLabels, first -> keys.shared(KeyParts.of(first, texts::shared)));
+                receivedAt, ttl, pools, ownLabels, first -> keys.shared(SeriesKeyParts.of(first, texts::shared)));
     }
 
     /** The role of a series in a histogram or summary; -1 if it belongs to none. */

@@ -1,9 +1,9 @@
 package io.tocsin.collect.metrics;
 
 import io.tocsin.collect.ZfsPools;
-import io.tocsin.model.KeyParts;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Telemetry;
+import io.tocsin.sources.SeriesKeyParts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class SampleBatch {
     private final List<SeriesGroup> groups = new ArrayList<>();
     private final ZfsPools pools;
     private final OwnLabels ownLabels;
-    private final Function<Metric, KeyParts> keys;
+    private final Function<Metric, SeriesKeyParts> keys;
     private final List<ZfsPools.Dataset> datasets = new ArrayList<>();
     private Instant observed;
     private long observedMillis;
@@ -42,7 +42,11 @@ public final class SampleBatch {
     private long earliest;
 
     SampleBatch(
-            Instant receivedAt, Duration ttl, ZfsPools pools, OwnLabels ownLabels, Function<Metric, KeyParts> keys) {
+            Instant receivedAt,
+            Duration ttl,
+            ZfsPools pools,
+            OwnLabels ownLabels,
+            Function<Metric, SeriesKeyParts> keys) {
         this.keys = keys;
         this.ownLabels = ownLabels;
         this.pools = pools;
@@ -163,7 +167,7 @@ public final class SampleBatch {
     }
 
     /** The parts of a reading's key, as an object that other series have too. */
-    KeyParts keyParts(Metric first) {
+    SeriesKeyParts keyParts(Metric first) {
         return keys.apply(first);
     }
 

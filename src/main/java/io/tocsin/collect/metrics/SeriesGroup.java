@@ -1,6 +1,6 @@
 package io.tocsin.collect.metrics;
 
-import io.tocsin.model.CounterRate;
+import io.tocsin.sources.CounterRate;
 import java.time.Duration;
 import java.util.Arrays;
 

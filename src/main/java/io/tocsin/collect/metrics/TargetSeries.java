@@ -3,10 +3,10 @@ package io.tocsin.collect.metrics;
 import io.micrometer.core.instrument.Counter;
 import io.tocsin.model.Head;
 import io.tocsin.model.Limit;
-import io.tocsin.model.ScrapeHealth;
-import io.tocsin.model.ScrapeSign;
-import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.Telemetry;
+import io.tocsin.sources.ScrapeHealth;
+import io.tocsin.sources.ScrapeHealthMetric;
+import io.tocsin.sources.SeriesEnd;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -93,13 +93,14 @@ public final class TargetSeries {
     }
 
     /** Takes a sample of a sign, as {@link ScrapeHealth#take} does. */
-    public synchronized void sign(ScrapeSign sign, Map<String, String> target, double value, long scrape, Instant now) {
+    public synchronized void sign(
+            ScrapeHealthMetric sign, Map<String, String> target, double value, long scrape, Instant now) {
         if (!health.take(sign, target, value, scrape, now)) {
             return;
         }
-        if (sign.kind() == ScrapeSign.Kind.START_TIME) {
+        if (sign.kind() == ScrapeHealthMetric.Kind.START_TIME) {
             warmUp.startedAt(value);
-        } else if (sign.kind() == ScrapeSign.Kind.SAMPLES) {
+        } else if (sign.kind() == ScrapeHealthMetric.Kind.SAMPLES) {
             warmUp.hasSamples(value);
         }
     }

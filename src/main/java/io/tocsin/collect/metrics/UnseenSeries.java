@@ -1,9 +1,9 @@
 package io.tocsin.collect.metrics;
 
 import io.tocsin.model.Head;
-import io.tocsin.model.ScrapeHealth;
-import io.tocsin.model.ScrapeSign;
-import io.tocsin.model.SeriesEnd;
+import io.tocsin.sources.ScrapeHealth;
+import io.tocsin.sources.ScrapeHealthMetric;
+import io.tocsin.sources.SeriesEnd;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +25,7 @@ final class UnseenSeries {
     private Set<Integer> present;
 
     /** The signs that have failed ever since the first message; null before it. When one recovers, more series may end. */
-    private Set<ScrapeSign> doubts;
+    private Set<ScrapeHealthMetric> doubts;
 
     UnseenSeries(ExporterSettings settings, List<String> droppedByJob, Instant since) {
         this.settings = settings;
@@ -68,8 +68,9 @@ final class UnseenSeries {
         } else if (doubts.isEmpty() || !doubts.retainAll(health.failing())) {
             return null;
         }
-        List<ScrapeSign> collectors = doubts.stream()
-                .filter(sign -> sign.kind() == ScrapeSign.Kind.SUCCESS || sign.kind() == ScrapeSign.Kind.ERROR)
+        List<ScrapeHealthMetric> collectors = doubts.stream()
+                .filter(sign ->
+                        sign.kind() == ScrapeHealthMetric.Kind.SUCCESS || sign.kind() == ScrapeHealthMetric.Kind.ERROR)
                 .toList();
         // an error that names no collector may hide any series
         if (present == null
@@ -92,7 +93,7 @@ final class UnseenSeries {
     }
 
     /** The prefixes of the exporters that these signs belong to, and the readings that are computed from their metrics. */
-    private Set<String> doubted(List<ScrapeSign> collectors) {
+    private Set<String> doubted(List<ScrapeHealthMetric> collectors) {
         Set<String> prefixes = collectors.stream()
                 .map(sign -> sign.name().substring(0, sign.name().indexOf('_') + 1))
                 .collect(Collectors.toSet());

@@ -1,7 +1,7 @@
 package io.tocsin.collect.metrics;
 
 import io.tocsin.model.Limit;
-import io.tocsin.model.ScrapeHealth;
+import io.tocsin.sources.ScrapeHealth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.tocsin.collect.metrics;
 
-import io.tocsin.model.CounterRate;
 import io.tocsin.model.CounterStep;
+import io.tocsin.sources.CounterRate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

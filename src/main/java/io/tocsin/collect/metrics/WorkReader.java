@@ -3,7 +3,7 @@ package io.tocsin.collect.metrics;
 import io.tocsin.collect.metrics.ExporterSettings.Computed;
 import io.tocsin.collect.metrics.ExporterSettings.Term;
 import io.tocsin.collect.metrics.ExporterSettings.Type;
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Text;
 import io.tocsin.platform.settings.ConfigSection;
 import java.util.ArrayList;

@@ -33,9 +33,7 @@ import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
-import io.tocsin.model.Budget;
 import io.tocsin.model.Finding;
-import io.tocsin.model.RuleCoverage;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.call.Deployments;
@@ -44,6 +42,8 @@ import io.tocsin.platform.call.StartFailure;
 import io.tocsin.platform.call.StatusReport;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.Routes;
+import io.tocsin.sources.HeapBudget;
+import io.tocsin.sources.RuleCoverage;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -111,7 +111,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
             Documents documents,
             ProbeHistory history,
             Port<StatusReport> targets,
-            Budget budget,
+            HeapBudget budget,
             BiConsumer<String, String> problems,
             Supplier<ZoneId> timeZone,
             BiFunction<String, Finding, Instant> silencedUntil,

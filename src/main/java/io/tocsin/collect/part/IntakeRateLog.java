@@ -2,7 +2,7 @@ package io.tocsin.collect.part;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.bus.LogFamily;
+import io.tocsin.platform.log.LogFamily;
 import java.time.Duration;
 import java.util.Locale;
 import org.slf4j.Logger;

@@ -1,10 +1,10 @@
 package io.tocsin.collect.probe;
 
 import io.tocsin.connect.CertificateValidity;
-import io.tocsin.model.CertificateMetrics;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Text;
+import io.tocsin.sources.CertificateMetrics;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

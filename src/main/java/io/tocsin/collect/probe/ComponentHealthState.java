@@ -1,11 +1,11 @@
 package io.tocsin.collect.probe;
 
+import io.tocsin.labels.LabelSets;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
-import io.tocsin.model.LabelSets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.tocsin.collect.probe;
 
-import io.tocsin.bus.ProductVersion;
 import io.tocsin.connect.ClientTls;
 import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.connect.ConnectError;
@@ -13,6 +12,7 @@ import io.tocsin.connect.UnreadHeadersException;
 import io.tocsin.connect.UrlAuthority;
 import io.tocsin.model.Connection;
 import io.tocsin.model.Text;
+import io.tocsin.platform.process.ProductVersion;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -2,7 +2,7 @@ package io.tocsin.collect.probe;
 
 import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.connect.Connector;
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.YamlNode;
 import io.vertx.core.Future;

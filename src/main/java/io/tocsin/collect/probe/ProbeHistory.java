@@ -1,10 +1,10 @@
 package io.tocsin.collect.probe;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
 import io.tocsin.platform.binary.BinaryWriter;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.store.ProbeRows;
 import io.tocsin.store.ProbeRows.Row;
 import io.tocsin.store.StoreException;

@@ -1,6 +1,6 @@
 package io.tocsin.collect.probe;
 
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.tocsin.collect.probe;
 import io.tocsin.connect.BasicLogin;
 import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.connect.UrlAuthority;
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;

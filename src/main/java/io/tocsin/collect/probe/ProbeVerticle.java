@@ -1,13 +1,11 @@
 package io.tocsin.collect.probe;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.PollLoop;
 import io.tocsin.collect.SourceReporter;
 import io.tocsin.collect.Stagger;
 import io.tocsin.connect.Connector;
 import io.tocsin.model.BoundedMap;
-import io.tocsin.model.CertificateMetrics;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.Head;
@@ -18,6 +16,8 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.sources.CertificateMetrics;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;

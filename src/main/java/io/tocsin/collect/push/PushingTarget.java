@@ -3,8 +3,8 @@ package io.tocsin.collect.push;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.TargetSeries;
 import io.tocsin.model.Head;
-import io.tocsin.model.ScrapeSign;
 import io.tocsin.model.Telemetry;
+import io.tocsin.sources.ScrapeHealthMetric;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ final class PushingTarget {
     }
 
     /** Takes a sample of a sign, with its timestamp. */
-    synchronized void sign(ScrapeSign sign, double value, long at, Instant now) {
+    synchronized void sign(ScrapeHealthMetric sign, double value, long at, Instant now) {
         ups.forEach(labels -> series.sign(sign, labels, value, at, now));
     }
 

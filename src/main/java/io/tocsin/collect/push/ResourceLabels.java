@@ -2,7 +2,7 @@ package io.tocsin.collect.push;
 
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.MetricsMapper;
-import io.tocsin.model.ServiceInstance;
+import io.tocsin.sources.ServiceInstance;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

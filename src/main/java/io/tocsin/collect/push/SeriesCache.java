@@ -1,7 +1,7 @@
 package io.tocsin.collect.push;
 
-import io.tocsin.model.Budget;
-import io.tocsin.model.Shares;
+import io.tocsin.sources.HeapBudget;
+import io.tocsin.sources.HeapShares;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -28,7 +28,7 @@ final class SeriesCache {
     /** Invalid series are remembered within one of so many parts of what is free. */
     private static final int INVALID_PARTS = 16;
 
-    private final Shares shares;
+    private final HeapShares shares;
     private volatile Map<SeriesKey, KnownSeries> recent = new ConcurrentHashMap<>();
     /** Those that have not reported since {@link #recent} was begun. */
     private volatile Map<SeriesKey, KnownSeries> earlier = new ConcurrentHashMap<>();
@@ -89,8 +89,8 @@ final class SeriesCache {
         }
     }
 
-    SeriesCache(Budget budget) {
-        this.shares = new Shares(budget, false);
+    SeriesCache(HeapBudget budget) {
+        this.shares = new HeapShares(budget, false);
     }
 
     /**
@@ -122,7 +122,7 @@ final class SeriesCache {
         shares.budget()
                 .refused(
                         name,
-                        () -> new Budget.Refusal(
+                        () -> new HeapBudget.Refusal(
                                 "rates of new series of " + name + (node == null ? "" : " from " + node), null, false));
         return false;
     }

@@ -8,7 +8,7 @@ import io.tocsin.connect.SecretFilter;
 import io.tocsin.connect.SharedHttpClient;
 import io.tocsin.membership.Work;
 import io.tocsin.membership.WorkSharing;
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.math.BigDecimal;

@@ -2,12 +2,12 @@ package io.tocsin.collect.query;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tocsin.bus.Decoded;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.collect.query.QueryHistory.Stored;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

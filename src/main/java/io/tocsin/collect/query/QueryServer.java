@@ -1,8 +1,8 @@
 package io.tocsin.collect.query;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.tocsin.collect.query;
 
 import io.tocsin.connect.ClientTlsSettings;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Sha256;
+import io.tocsin.platform.secret.Secret;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

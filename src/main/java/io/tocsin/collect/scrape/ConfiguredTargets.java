@@ -3,7 +3,7 @@ package io.tocsin.collect.scrape;
 import io.tocsin.bus.InvalidMessage;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.MappingSettings;
-import io.tocsin.model.NodeSource;
+import io.tocsin.sources.NodeSource;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.tocsin.collect.scrape;
 
 import io.tocsin.collect.metrics.SampleBatch;
-import io.tocsin.model.Budget;
 import io.tocsin.model.Text;
+import io.tocsin.sources.HeapBudget;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -56,7 +56,7 @@ final class ExpositionParser<S> {
      * @param mostSamples how many samples of a scrape are taken
      * @param age null to ignore time stamps
      */
-    ExpositionParser(KnownLines.Naming<S> naming, Budget budget, SharedLines shared, int mostSamples, Age<S> age) {
+    ExpositionParser(KnownLines.Naming<S> naming, HeapBudget budget, SharedLines shared, int mostSamples, Age<S> age) {
         this.age = age;
         this.lines = new KnownLines<>(naming, budget, shared);
         this.mostSamples = mostSamples;

@@ -1,7 +1,7 @@
 package io.tocsin.collect.scrape;
 
 import io.tocsin.connect.ClientTlsSettings;
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

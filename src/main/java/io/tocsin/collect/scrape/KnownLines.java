@@ -1,7 +1,7 @@
 package io.tocsin.collect.scrape;
 
 import io.tocsin.collect.metrics.MetricType;
-import io.tocsin.model.Budget;
+import io.tocsin.sources.HeapBudget;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -37,7 +37,7 @@ final class KnownLines<S> {
     private static final int SMALL_PAGE = 64 << 10;
 
     private final Naming<S> naming;
-    private final Budget budget;
+    private final HeapBudget budget;
     private final SharedLines shared;
     private final DeclaredTypes types = new DeclaredTypes();
 
@@ -51,7 +51,7 @@ final class KnownLines<S> {
 
     private int held;
 
-    KnownLines(Naming<S> naming, Budget budget, SharedLines shared) {
+    KnownLines(Naming<S> naming, HeapBudget budget, SharedLines shared) {
         this.naming = naming;
         this.budget = budget;
         this.shared = shared;

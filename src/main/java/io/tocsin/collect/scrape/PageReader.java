@@ -11,10 +11,10 @@ import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.OwnLabels;
 import io.tocsin.collect.metrics.ReportedNode;
 import io.tocsin.collect.metrics.SampleBatch;
-import io.tocsin.model.Budget;
 import io.tocsin.model.Head;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
+import io.tocsin.sources.HeapBudget;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +74,7 @@ final class PageReader {
             pages.lostTrack();
             String what = (parsed.rejected().containsKey(ParsedScrape.NO_ROOM) ? "" : "rates of ")
                     + "new series of the target " + target.name() + " of job " + job.job();
-            mapper.budget().refused(what, () -> new Budget.Refusal(what, null, false));
+            mapper.budget().refused(what, () -> new HeapBudget.Refusal(what, null, false));
         }
         knowsAllSeries =
                 !full && parsed.limit() == null && (knowsAllSeries || parsed.samples() > 0 || parsed.problem() == null);

@@ -11,10 +11,10 @@ import io.tocsin.collect.metrics.Program;
 import io.tocsin.collect.metrics.Program.Endpoint;
 import io.tocsin.collect.metrics.ProgramIndex;
 import io.tocsin.collect.metrics.SampleBatch;
-import io.tocsin.model.Budget;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
+import io.tocsin.sources.HeapBudget;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -61,7 +61,7 @@ public record SamplePage(
         public Reader(MappingSettings mapping, ExporterSettings exporters, Map<String, String> labels, Instant now) {
             this.mapping = mapping;
             this.mapper = new MetricsMapper(
-                    mapping, exporters, Set.of(), MOST_SERIES, Budget.unlimited(), new SimpleMeterRegistry());
+                    mapping, exporters, Set.of(), MOST_SERIES, HeapBudget.unlimited(), new SimpleMeterRegistry());
             this.labels = labels;
             this.now = now;
         }

@@ -1,9 +1,9 @@
 package io.tocsin.collect.scrape;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.connect.ClientTlsFiles;
 import io.tocsin.connect.Connector;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,14 +1,14 @@
 package io.tocsin.collect.scrape;
 
-import io.tocsin.bus.ProductVersion;
 import io.tocsin.connect.ConnectError;
 import io.tocsin.connect.GetRequest;
 import io.tocsin.connect.HttpTarget;
 import io.tocsin.connect.SecretFilter;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.Connection;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
+import io.tocsin.platform.process.ProductVersion;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.serve.BodyLimit;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

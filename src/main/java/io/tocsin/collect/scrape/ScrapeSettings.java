@@ -2,8 +2,8 @@ package io.tocsin.collect.scrape;
 
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.connect.ClientTlsSettings;
-import io.tocsin.model.NodeSource;
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.sources.NodeSource;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;

@@ -6,12 +6,12 @@ import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.Conversion;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.scrape.PageReader.Scraped;
-import io.tocsin.model.Budget;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.Connection;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Telemetry;
+import io.tocsin.sources.HeapBudget;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +42,7 @@ public final class SimulatedTargets {
                 conversion.exporters(),
                 conversion.infoLabels(),
                 MOST_SERIES,
-                Budget.unlimited(),
+                HeapBudget.unlimited(),
                 new SimpleMeterRegistry());
     }
 

@@ -1,8 +1,8 @@
 package io.tocsin.collect.scrape;
 
 import io.tocsin.model.Reading;
-import io.tocsin.model.RuleCoverage;
 import io.tocsin.model.Telemetry;
+import io.tocsin.sources.RuleCoverage;
 import io.vertx.core.WorkerExecutor;
 import java.util.List;
 import org.slf4j.Logger;

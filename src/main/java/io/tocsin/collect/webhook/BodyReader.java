@@ -1,13 +1,13 @@
 package io.tocsin.collect.webhook;
 
+import io.tocsin.display.AlertLinks;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.AlertLinks;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.model.WebhookMessage;
-import io.tocsin.model.WebhookMessage.Content;
-import io.tocsin.model.WebhookMessage.Kind;
+import io.tocsin.sources.WebhookMessage;
+import io.tocsin.sources.WebhookMessage.Content;
+import io.tocsin.sources.WebhookMessage.Kind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.tocsin.collect.webhook;
 
-import io.tocsin.model.WebhookMessage;
+import io.tocsin.sources.WebhookMessage;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.tocsin.collect.webhook;
 
-import io.tocsin.model.WebhookAlert;
+import io.tocsin.sources.WebhookAlert;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

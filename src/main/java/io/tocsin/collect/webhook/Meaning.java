@@ -1,6 +1,6 @@
 package io.tocsin.collect.webhook;
 
-import io.tocsin.model.WebhookMessage;
+import io.tocsin.sources.WebhookMessage;
 import java.util.List;
 
 /** What a body means that fits its webhook. */

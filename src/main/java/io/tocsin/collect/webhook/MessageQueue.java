@@ -2,9 +2,9 @@ package io.tocsin.collect.webhook;
 
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
-import io.tocsin.model.WebhookMessage;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.sources.WebhookMessage;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,6 +1,6 @@
 package io.tocsin.collect.webhook;
 
-import io.tocsin.model.AlertLinks;
+import io.tocsin.display.AlertLinks;
 import io.tocsin.model.Text;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,12 +1,10 @@
 package io.tocsin.collect.webhook;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.CollectorContext;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
-import io.tocsin.model.WebhookAlert;
-import io.tocsin.model.WebhookMessage;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.BodyLimit;
 import io.tocsin.serve.HttpFault;
@@ -14,6 +12,8 @@ import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestBody;
 import io.tocsin.serve.Responses;
 import io.tocsin.serve.Routes;
+import io.tocsin.sources.WebhookAlert;
+import io.tocsin.sources.WebhookMessage;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonArray;

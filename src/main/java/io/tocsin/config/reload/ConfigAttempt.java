@@ -1,12 +1,12 @@
 package io.tocsin.config.reload;
 
-import io.tocsin.bus.LogBlock;
 import io.tocsin.collect.metrics.ExportersReader;
 import io.tocsin.config.ConfigDifference;
 import io.tocsin.config.ConfigProblem;
 import io.tocsin.config.reload.ReloadAttempt.Outcome;
 import io.tocsin.config.reload.ReloadAttempt.Trigger;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogBlock;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;

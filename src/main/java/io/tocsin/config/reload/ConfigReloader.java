@@ -2,7 +2,6 @@ package io.tocsin.config.reload;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.config.ConfigOrigin;
 import io.tocsin.config.ConfigProblem;
 import io.tocsin.config.ConfigProblems;
@@ -14,6 +13,7 @@ import io.tocsin.config.reload.ReloadDecision.Routing;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Text;
 import io.tocsin.platform.files.FileErrors;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

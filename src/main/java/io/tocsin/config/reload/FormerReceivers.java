@@ -1,16 +1,16 @@
 package io.tocsin.config.reload;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.config.Settings;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.health.MemberProblems;
 import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.Store;
+import io.tocsin.tracking.Notification;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

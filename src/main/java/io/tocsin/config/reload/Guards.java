@@ -8,7 +8,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleFolderListing;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.RuleProblems;
-import io.tocsin.model.FileText;
+import io.tocsin.platform.files.FileText;
 import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.platform.json.Required;
 import io.tocsin.scenario.CaseThreads;

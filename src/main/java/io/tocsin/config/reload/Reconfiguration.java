@@ -1,11 +1,11 @@
 package io.tocsin.config.reload;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.config.Settings;
 import io.tocsin.model.Text;
 import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.call.StartFailure;
+import io.tocsin.platform.log.LogFamily;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,11 +1,11 @@
 package io.tocsin.config.reload;
 
-import io.tocsin.bus.LogBlock;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogBlock;
+import io.tocsin.platform.log.LogFamily;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.tocsin.config.reload;
 
 import io.tocsin.api.RuleReloads;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.config.reload.ReloadAttempt.Outcome;
 import io.tocsin.config.reload.ReloadAttempt.Trigger;
 import io.tocsin.config.share.RuleMerge.Mode;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.json.JsonArray;

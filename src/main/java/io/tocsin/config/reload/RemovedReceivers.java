@@ -1,6 +1,5 @@
 package io.tocsin.config.reload;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.config.Settings;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.notifications.OutputSettings;
@@ -12,6 +11,7 @@ import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.call.StartFailure;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.recover.RecoverySettings;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreException;

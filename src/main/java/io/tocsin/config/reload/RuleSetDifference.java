@@ -1,7 +1,7 @@
 package io.tocsin.config.reload;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.model.RuleInfo;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.tocsin.config.reload;
 
 import io.tocsin.bus.Address;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.membership.Ownership;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

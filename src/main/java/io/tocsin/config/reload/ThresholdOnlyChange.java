@@ -1,12 +1,12 @@
 package io.tocsin.config.reload;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.exceptions.ExceptionRow;
 import io.tocsin.evaluate.parse.FactGraph;
 import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.rules.RuleShape;
-import io.tocsin.model.RuleInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 /**
  * Finds the errors and warnings of rules that have been parsed. This package may import only {@code model},
- * {@code evaluate.parse} and {@code evaluate.tables}.
+ * {@code display}, {@code labels}, {@code evaluate.parse} and {@code evaluate.tables}.
  *
  * <h2>Where things are</h2>
  *

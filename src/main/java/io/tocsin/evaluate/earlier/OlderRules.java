@@ -1,11 +1,11 @@
 package io.tocsin.evaluate.earlier;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.parse.RuleMarks;
 import io.tocsin.evaluate.routes.DefaultNames;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Finding;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Source;
 import io.tocsin.model.Trend;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.tocsin.evaluate.engine;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Because;
 import io.tocsin.model.DeclaredFact;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
@@ -112,7 +112,7 @@ public final class AccumulatedFacts {
 
     /** Whether any of the facts is a reading or a trend. */
     public boolean hasSeries() {
-        return rows == null ? anyMatch(fact -> Because.series(fact) != null) : rows.hasSeries();
+        return rows == null ? anyMatch(fact -> FactScope.seriesOf(fact) != null) : rows.hasSeries();
     }
 
     /** For an aggregate, whether any of its readings or trends is fresh. */
@@ -140,7 +140,7 @@ public final class AccumulatedFacts {
         List<Object> added = new ArrayList<>();
         int fading = rows == null ? max : rows.fading();
         anyMatch(fact -> added.size() >= Math.min(fading, max) || fades(fact) && !added.add(fact));
-        anyMatch(fact -> added.size() >= max || Because.series(fact) != null && !fades(fact) && !added.add(fact));
+        anyMatch(fact -> added.size() >= max || FactScope.seriesOf(fact) != null && !fades(fact) && !added.add(fact));
         named.addAll(added);
         return rows == null ? 0 : Math.max(0, rows.series() - added.size());
     }

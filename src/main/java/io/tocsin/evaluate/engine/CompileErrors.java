@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.engine;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.parse.Alternatives;
 import io.tocsin.evaluate.parse.DeclaredTypes;
 import io.tocsin.evaluate.parse.DrlText;
@@ -9,7 +10,6 @@ import io.tocsin.evaluate.parse.LimitMarks;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.RuleSymbols;
 import io.tocsin.evaluate.rules.RuleFiles;
-import io.tocsin.model.RuleInfo;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -2,7 +2,7 @@ package io.tocsin.evaluate.engine;
 
 import io.tocsin.evaluate.declared.ConcludedFact;
 import io.tocsin.evaluate.declared.Footing;
-import io.tocsin.model.Because;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
@@ -45,7 +45,7 @@ public final class MatchedFacts {
             if (isFresh(fact)) {
                 return Footing.FRESH;
             }
-            stale |= Because.series(fact) != null || fact instanceof Source source && source.silent();
+            stale |= FactScope.seriesOf(fact) != null || fact instanceof Source source && source.silent();
         }
         for (AccumulatedFacts one : all.accumulated) {
             if (one.isAggregate() ? one.hasFreshSeries() : one.anyMatch(MatchedFacts::isFresh)) {

@@ -1,7 +1,7 @@
 /**
  * Holds all use of Drools beyond its public API, its rule model and its syntax tree, so that an upgrade of Drools
  * concerns this package alone. Each use has a test that fails when Drools behaves differently. This package may import
- * only {@code model}, {@code evaluate.exceptions}, {@code evaluate.parse} and {@code evaluate.rules}.
+ * only {@code model}, {@code display}, {@code evaluate.exceptions}, {@code evaluate.parse} and {@code evaluate.rules}.
  *
  * <h2>Where things are</h2>
  *

@@ -1,7 +1,7 @@
 package io.tocsin.evaluate.parse;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.model.DeclaredFact;
-import io.tocsin.model.RuleInfo;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

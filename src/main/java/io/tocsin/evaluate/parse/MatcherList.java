@@ -1,7 +1,7 @@
 package io.tocsin.evaluate.parse;
 
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.BoundedRegex;
-import io.tocsin.model.LabelMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -1,6 +1,6 @@
 package io.tocsin.evaluate.parse;
 
-import io.tocsin.model.RuleInfo;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.model.RuleRef;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.tocsin.evaluate.parse;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.parse.FactPattern.Role;
 import io.tocsin.model.Alert;
-import io.tocsin.model.RuleInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

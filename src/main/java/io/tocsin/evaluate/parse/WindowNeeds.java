@@ -1,9 +1,9 @@
 package io.tocsin.evaluate.parse;
 
-import io.tocsin.model.CounterRate;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Statistics;
+import io.tocsin.sources.CounterRate;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package io.tocsin.evaluate.parse;
 
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.HealthCheck;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Reading;

@@ -1,7 +1,7 @@
 package io.tocsin.evaluate.routes;
 
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Severity;
 import io.tocsin.silence.MatcherSet;
 import java.util.Arrays;

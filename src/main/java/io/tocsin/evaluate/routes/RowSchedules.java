@@ -1,9 +1,9 @@
 package io.tocsin.evaluate.routes;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Episode;
-import io.tocsin.model.RowEnds;
-import io.tocsin.model.Schedule;
+import io.tocsin.tracking.Episode;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.RoutingRowEnds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Keeps a {@link Schedule} in line with the rows that apply to an alert, and tells the next step of each row. */
+/** Keeps a {@link EscalationSchedule} in line with the rows that apply to an alert, and tells the next step of each row. */
 public final class RowSchedules {
     /** Hours repeat each week, so a row that has applied for longer has always applied. */
     private static final Duration LOOK_BACK = Duration.ofDays(8);
@@ -47,7 +47,7 @@ public final class RowSchedules {
      * @param due when it is due
      * @param to the names to notify
      */
-    public record Step(Schedule.Row row, String rule, long afterMillis, Instant due, List<String> to) {}
+    public record Step(EscalationSchedule.Row row, String rule, long afterMillis, Instant due, List<String> to) {}
 
     /**
      * The schedule for the rows that apply now; the same object if they are those that it has and no delay ends.
@@ -57,14 +57,14 @@ public final class RowSchedules {
      * @param alert what the rows were applied to
      * @param normal whether its problem is gone at present, so that no delay ends
      */
-    public Schedule follow(
-            Schedule before,
+    public EscalationSchedule follow(
+            EscalationSchedule before,
             Set<String> escalatedTo,
             Alert alert,
             List<RowTarget> targets,
             boolean normal,
             Instant now) {
-        Schedule after = RuleSteps.follow(
+        EscalationSchedule after = RuleSteps.follow(
                 before, targets, (schedule, rows) -> withRows(schedule, escalatedTo, alert, rows, normal, now), now);
         return normal ? after : after.afterDelays(now);
     }
@@ -73,8 +73,8 @@ public final class RowSchedules {
      * An interrupted schedule that goes on; the same object unless the hours of a row have ended and begun again while its problem was away.
      * That row counts from their beginning.
      */
-    public Schedule afterGap(Schedule schedule, Alert alert, Instant now) {
-        List<Schedule.Row> rows = new ArrayList<>(schedule.rows());
+    public EscalationSchedule afterGap(EscalationSchedule schedule, Alert alert, Instant now) {
+        List<EscalationSchedule.Row> rows = new ArrayList<>(schedule.rows());
         rows.replaceAll(row -> {
             Instant from = Collections.max(List.of(row.since(), now.minus(Episode.LONGEST_GAP)));
             Instant applies = holdsSince(
@@ -82,7 +82,8 @@ public final class RowSchedules {
             // a step that was taken early in the present hours also puts the start of its row before them
             boolean hasRun = schedule.escalated().values().stream().anyMatch(at -> !at.isBefore(applies));
             return applies.isAfter(from) && !hasRun && !row.waits() && !row.isOfRule()
-                    ? new Schedule.Row(row.key(), row.names(), applies, Schedule.Row.NOTHING_DONE, Set.of())
+                    ? new EscalationSchedule.Row(
+                            row.key(), row.names(), applies, EscalationSchedule.Row.NOTHING_DONE, Set.of())
                     : row;
         });
         Map<String, Instant> escalated = new HashMap<>(schedule.escalated());
@@ -92,8 +93,8 @@ public final class RowSchedules {
         return rows.equals(schedule.rows()) ? schedule : schedule.withRows(rows).withEscalated(escalated);
     }
 
-    private Schedule withRows(
-            Schedule before,
+    private EscalationSchedule withRows(
+            EscalationSchedule before,
             Set<String> escalatedTo,
             Alert alert,
             List<RowTarget> targets,
@@ -105,15 +106,15 @@ public final class RowSchedules {
                 && before.rows().stream().allMatch(row -> byKey.containsKey(row.key()))) {
             return before;
         }
-        List<Schedule.Row> rows = new ArrayList<>();
+        List<EscalationSchedule.Row> rows = new ArrayList<>();
         byKey.forEach((key, target) -> rows.add(
                 Objects.requireNonNullElseGet(before.row(key), () -> begin(before, alert, target, normal, now))));
         Set<String> gone = new HashSet<>();
-        RowEnds ends = before.ends();
-        for (Schedule.Row row : before.rows()) {
+        RoutingRowEnds ends = before.ends();
+        for (EscalationSchedule.Row row : before.rows()) {
             if (!byKey.containsKey(row.key())) {
                 gone.addAll(row.names());
-                ends = ends.atLeast(new RowEnds(now, endOfItsSteps(row, alert, before.origin(), now)));
+                ends = ends.atLeast(new RoutingRowEnds(now, endOfItsSteps(row, alert, before.origin(), now)));
             }
         }
         if (rows.stream().noneMatch(before.rows()::contains) && RowRouting.escalate(targets)) {
@@ -124,11 +125,12 @@ public final class RowSchedules {
         Map<String, Instant> left = new HashMap<>(before.left());
         gone.forEach(name -> left.putIfAbsent(name, now));
         rows.forEach(row -> left.keySet().removeAll(row.names()));
-        return new Schedule(before.origin(), rows, before.escalated(), left, before.ladder(), before.rise(), ends);
+        return new EscalationSchedule(
+                before.origin(), rows, before.escalated(), left, before.ladder(), before.rise(), ends);
     }
 
     /** When hours have ended a row that replaces the shipped escalation; null for any other row, and if a label or an edit has ended it. */
-    private Instant endOfItsSteps(Schedule.Row row, Alert alert, Instant from, Instant now) {
+    private Instant endOfItsSteps(EscalationSchedule.Row row, Alert alert, Instant from, Instant now) {
         Predicate<List<RowTarget>> lackIt = rows -> rows.stream()
                 .noneMatch(one -> one.escalation() != null && one.key().equals(row.key()));
         return alert.perLabelSet().stream()
@@ -138,7 +140,8 @@ public final class RowSchedules {
                 .orElse(null);
     }
 
-    private Schedule.Row begin(Schedule schedule, Alert alert, RowTarget target, boolean normal, Instant now) {
+    private EscalationSchedule.Row begin(
+            EscalationSchedule schedule, Alert alert, RowTarget target, boolean normal, Instant now) {
         String key = target.key();
         Instant applies = holdsSince(
                 alert, rows -> rows.stream().anyMatch(one -> one.key().equals(key)), schedule.origin(), now);
@@ -148,7 +151,8 @@ public final class RowSchedules {
                         applies, delayEnd(delayStart(schedule.rise(), alert, key, now), firstFailure, target.delay())))
                 : applies;
         if (delayed && (normal || since.isAfter(now))) {
-            return new Schedule.Row(key, target.names(), since, Schedule.Row.NOTHING_DONE, Set.of(), true);
+            return new EscalationSchedule.Row(
+                    key, target.names(), since, EscalationSchedule.Row.NOTHING_DONE, Set.of(), true);
         }
         long overdue = Duration.between(since, now).toMillis() - 1;
         Set<String> names = new HashSet<>();
@@ -159,8 +163,8 @@ public final class RowSchedules {
         spared.removeIf(
                 name -> schedule.escalated().getOrDefault(name, Instant.MIN).isBefore(since));
         return !names.isEmpty() && spared.equals(names)
-                ? new Schedule.Row(key, target.names(), since, overdue, Set.of())
-                : new Schedule.Row(key, target.names(), since, Schedule.Row.NOTHING_DONE, spared);
+                ? new EscalationSchedule.Row(key, target.names(), since, overdue, Set.of())
+                : new EscalationSchedule.Row(key, target.names(), since, EscalationSchedule.Row.NOTHING_DONE, spared);
     }
 
     /**
@@ -178,7 +182,7 @@ public final class RowSchedules {
      * From when the delay of a new row counts: from the firing, or from the rise of the severity that has made it apply. It does not
      * count from a fall, or an alert that alternates between two delayed rows would never be announced.
      */
-    private Instant delayStart(Schedule.Rise rise, Alert alert, String key, Instant now) {
+    private Instant delayStart(EscalationSchedule.Rise rise, Alert alert, String key, Instant now) {
         if (rise == null || rise.at().isBefore(alert.firedAt())) {
             return alert.firedAt();
         }
@@ -218,7 +222,7 @@ public final class RowSchedules {
      * Since when the hours have left an alert to the shipped escalation, by any of its label sets; {@code from} at the earliest. Hours that
      * ended before the alert got the labels of their row do not count, as that row has never applied.
      */
-    public Instant shippedSince(Alert alert, RowEnds ends, Instant from, Instant now) {
+    public Instant shippedSince(Alert alert, RoutingRowEnds ends, Instant from, Instant now) {
         if (table.rows().isEmpty()) {
             return from;
         }
@@ -241,9 +245,9 @@ public final class RowSchedules {
      *
      * @param silent whether the sender of the alert is silent, which stops the repetitions of a heartbeat
      */
-    public static List<Step> next(Schedule schedule, List<RowTarget> targets, boolean silent, Instant now) {
+    public static List<Step> next(EscalationSchedule schedule, List<RowTarget> targets, boolean silent, Instant now) {
         List<Step> steps = new ArrayList<>(2);
-        for (Schedule.Row row : schedule.rows()) {
+        for (EscalationSchedule.Row row : schedule.rows()) {
             targets.stream()
                     .filter(target -> target.key().equals(row.key()))
                     .findFirst()
@@ -253,7 +257,7 @@ public final class RowSchedules {
         return steps;
     }
 
-    private static Step next(Schedule.Row row, String rule, List<EscalationStep> steps, Instant now) {
+    private static Step next(EscalationSchedule.Row row, String rule, List<EscalationStep> steps, Instant now) {
         long first = dueAfter(steps, row.doneMillis());
         if (first == EscalationStep.NEVER) {
             return null;
@@ -275,19 +279,21 @@ public final class RowSchedules {
      * The schedule of an alert that an earlier release has escalated. There the steps of all rows made one series, and each time at
      * which one of them was due was a level.
      */
-    public static Schedule ofEarlierRelease(Alert alert, Set<String> escalatedTo, List<RowTarget> targets) {
+    public static EscalationSchedule ofEarlierRelease(Alert alert, Set<String> escalatedTo, List<RowTarget> targets) {
         List<EscalationStep> steps =
                 targets.stream().flatMap(target -> target.steps().stream()).toList();
-        long reached = Schedule.Row.NOTHING_DONE;
+        long reached = EscalationSchedule.Row.NOTHING_DONE;
         for (int level = 0; level < alert.level() && dueAfter(steps, reached) != EscalationStep.NEVER; level++) {
             reached = dueAfter(steps, reached);
         }
         Instant origin = reached < 0 ? alert.firedAt() : alert.levelSince().minusMillis(reached);
-        Map<String, Schedule.Row> rows = new LinkedHashMap<>();
+        Map<String, EscalationSchedule.Row> rows = new LinkedHashMap<>();
         for (RowTarget target : targets) {
-            rows.put(target.key(), new Schedule.Row(target.key(), target.names(), origin, reached, Set.of()));
+            rows.put(target.key(), new EscalationSchedule.Row(target.key(), target.names(), origin, reached, Set.of()));
         }
-        return Schedule.from(origin).withRows(List.copyOf(rows.values())).escalatedTo(escalatedTo, alert.levelSince());
+        return EscalationSchedule.from(origin)
+                .withRows(List.copyOf(rows.values()))
+                .escalatedTo(escalatedTo, alert.levelSince());
     }
 
     private static long dueAfter(List<EscalationStep> steps, long millis) {

@@ -1,7 +1,7 @@
 package io.tocsin.evaluate.routes;
 
 import io.tocsin.model.Escalation;
-import io.tocsin.model.Schedule;
+import io.tocsin.tracking.EscalationSchedule;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -71,7 +71,7 @@ public record RowTarget(
 
     /** Whom it notifies and when, as text; equal for rows that differ only in their place, their alerts or their groups. Stored. */
     public String key() {
-        StringBuilder key = new StringBuilder(ofRule ? Schedule.Row.OF_RULE : String.join(" ", receivers))
+        StringBuilder key = new StringBuilder(ofRule ? EscalationSchedule.Row.OF_RULE : String.join(" ", receivers))
                 .append(escalation == null ? "" : ":");
         for (EscalationStep step : steps()) {
             key.append(String.join(" ", step.to()))

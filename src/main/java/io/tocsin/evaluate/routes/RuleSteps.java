@@ -1,6 +1,6 @@
 package io.tocsin.evaluate.routes;
 
-import io.tocsin.model.Schedule;
+import io.tocsin.tracking.EscalationSchedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /**
- * Keeps the steps that rules conclude in a {@link Schedule}, beside the rows of tables, which never see them. A rule can withdraw its step at
+ * Keeps the steps that rules conclude in a {@link EscalationSchedule}, beside the rows of tables, which never see them. A rule can withdraw its step at
  * any reading. The step then stays without its names, so that it repeats nothing when it is concluded again.
  */
 final class RuleSteps {
@@ -26,45 +26,45 @@ final class RuleSteps {
      *
      * @param ofTables does the same for the rows of tables alone
      */
-    static Schedule follow(
-            Schedule before,
+    static EscalationSchedule follow(
+            EscalationSchedule before,
             List<RowTarget> targets,
-            BiFunction<Schedule, List<RowTarget>, Schedule> ofTables,
+            BiFunction<EscalationSchedule, List<RowTarget>, EscalationSchedule> ofTables,
             Instant now) {
         if (targets.stream().noneMatch(RowTarget::ofRule)
-                && before.rows().stream().noneMatch(Schedule.Row::isOfRule)) {
+                && before.rows().stream().noneMatch(EscalationSchedule.Row::isOfRule)) {
             return ofTables.apply(before, targets);
         }
-        Schedule tables = ofTables.apply(
+        EscalationSchedule tables = ofTables.apply(
                 before.withRows(before.tableRows()),
                 targets.stream().filter(one -> !one.ofRule()).toList());
-        Map<String, Schedule.Row> steps = new TreeMap<>();
+        Map<String, EscalationSchedule.Row> steps = new TreeMap<>();
         targets.stream().filter(RowTarget::ofRule).forEach(step -> steps.put(step.key(), concluded(step, before, now)));
-        List<Schedule.Row> withdrawn = before.rows().stream()
+        List<EscalationSchedule.Row> withdrawn = before.rows().stream()
                 .filter(row -> row.isOfRule() && !steps.containsKey(row.key()))
                 .toList();
 
-        List<Schedule.Row> rows = new ArrayList<>(tables.rows());
+        List<EscalationSchedule.Row> rows = new ArrayList<>(tables.rows());
         rows.addAll(steps.values());
         withdrawn.stream().limit(MOST_WITHDRAWN).forEach(row -> rows.add(named(row, Set.of())));
         Map<String, Instant> left = new HashMap<>(tables.left());
         withdrawn.stream()
-                .filter(row -> row.doneMillis() != Schedule.Row.NOTHING_DONE)
+                .filter(row -> row.doneMillis() != EscalationSchedule.Row.NOTHING_DONE)
                 .forEach(row -> row.names().forEach(name -> left.putIfAbsent(name, now)));
         rows.forEach(row -> left.keySet().removeAll(row.names()));
-        Schedule after = new Schedule(
+        EscalationSchedule after = new EscalationSchedule(
                 tables.origin(), rows, tables.escalated(), left, tables.ladder(), tables.rise(), tables.ends());
         return after.equals(before) ? before : after;
     }
 
-    private static Schedule.Row concluded(RowTarget step, Schedule schedule, Instant now) {
-        Schedule.Row known = schedule.row(step.key());
+    private static EscalationSchedule.Row concluded(RowTarget step, EscalationSchedule schedule, Instant now) {
+        EscalationSchedule.Row known = schedule.row(step.key());
         if (known == null) {
             return begin(step, schedule, now);
         }
         // a step for warnings that a fall brings back counts from that fall
         boolean begins = known.names().isEmpty()
-                && known.doneMillis() == Schedule.Row.NOTHING_DONE
+                && known.doneMillis() == EscalationSchedule.Row.NOTHING_DONE
                 && known.since().isBefore(schedule.origin());
         return begins ? begin(step, schedule, now) : named(known, step.names());
     }
@@ -73,23 +73,24 @@ final class RuleSteps {
      * A step that is due leaves out those whom another one has notified since it was. That also ends the series of steps that a rule makes
      * if it computes their times from the level.
      */
-    private static Schedule.Row begin(RowTarget step, Schedule schedule, Instant now) {
+    private static EscalationSchedule.Row begin(RowTarget step, EscalationSchedule schedule, Instant now) {
         Instant since = schedule.origin();
         Instant due = since.plus(step.steps().get(0).after());
         Set<String> spared = new HashSet<>(step.names());
         spared.removeIf(
                 name -> schedule.escalated().getOrDefault(name, Instant.MIN).isBefore(due));
         return spared.equals(step.names())
-                ? new Schedule.Row(
+                ? new EscalationSchedule.Row(
                         step.key(),
                         step.names(),
                         since,
                         Duration.between(since, now).toMillis(),
                         Set.of())
-                : new Schedule.Row(step.key(), step.names(), since, Schedule.Row.NOTHING_DONE, spared);
+                : new EscalationSchedule.Row(
+                        step.key(), step.names(), since, EscalationSchedule.Row.NOTHING_DONE, spared);
     }
 
-    private static Schedule.Row named(Schedule.Row row, Set<String> names) {
-        return new Schedule.Row(row.key(), names, row.since(), row.doneMillis(), row.spared());
+    private static EscalationSchedule.Row named(EscalationSchedule.Row row, Set<String> names) {
+        return new EscalationSchedule.Row(row.key(), names, row.since(), row.doneMillis(), row.spared());
     }
 }

@@ -1,6 +1,6 @@
 /**
  * Decides which rows of the routing tables fit an alert at a given time, and whom they name. These are pure functions,
- * which may import only {@code model}, {@code oncall} and {@code silence}.
+ * which may import only {@code model}, {@code tracking}, {@code labels}, {@code oncall} and {@code silence}.
  *
  * <h2>Where things are</h2>
  *

@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.checks.ConflictCheck;
 import io.tocsin.evaluate.checks.DeclaredFactCheck;
 import io.tocsin.evaluate.earlier.DefaultFacts;
@@ -31,7 +32,6 @@ import io.tocsin.evaluate.tables.RaisedAlert;
 import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.evaluate.tables.RowNames;
 import io.tocsin.evaluate.tables.SpellingCheck;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.TimeOfDay;
 import io.tocsin.model.Trend;

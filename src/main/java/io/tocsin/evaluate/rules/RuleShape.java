@@ -1,9 +1,9 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.parse.DrlText;
 import io.tocsin.evaluate.parse.KeepingText;
 import io.tocsin.evaluate.parse.RuleFolder;
-import io.tocsin.model.RuleInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

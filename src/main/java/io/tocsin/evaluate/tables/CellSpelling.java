@@ -1,6 +1,6 @@
 package io.tocsin.evaluate.tables;
 
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Text;
 import java.util.regex.Pattern;
 

@@ -1,14 +1,14 @@
 package io.tocsin.evaluate.tables;
 
 import io.tocsin.evaluate.parse.WindowSpec;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
-import io.tocsin.model.CounterRate;
 import io.tocsin.model.Finding;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
+import io.tocsin.sources.CounterRate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.tocsin.evaluate.tables;
 
 import io.tocsin.evaluate.parse.EndedPatterns;
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Percentile;
 import io.tocsin.model.ResourceType;

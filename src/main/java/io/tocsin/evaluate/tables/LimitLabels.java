@@ -1,7 +1,7 @@
 package io.tocsin.evaluate.tables;
 
 import io.tocsin.evaluate.parse.MatcherList;
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.tocsin.evaluate.tables;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.parse.FactTypes;
 import io.tocsin.evaluate.parse.RuleFile;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.model.Limit;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import java.util.ArrayList;
 import java.util.Arrays;

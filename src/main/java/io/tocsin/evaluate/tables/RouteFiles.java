@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.tables;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.parse.RuleFile;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleProblem;
@@ -11,7 +12,6 @@ import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Limit;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;

@@ -1,7 +1,7 @@
 package io.tocsin.evaluate.tables;
 
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.BoundedRegex;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Text;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 /**
  * Reads and checks limit tables, routing tables and tables of exceptions. This package may import only {@code model},
- * {@code evaluate.parse}, {@code evaluate.routes} and {@code evaluate.exceptions}.
+ * {@code sources}, {@code display}, {@code labels}, {@code evaluate.parse}, {@code evaluate.routes} and
+ * {@code evaluate.exceptions}.
  *
  * <h2>Where things are</h2>
  *

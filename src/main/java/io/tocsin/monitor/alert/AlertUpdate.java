@@ -1,30 +1,30 @@
 package io.tocsin.monitor.alert;
 
+import io.tocsin.display.ChangesBefore;
 import io.tocsin.model.Ack;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.ChangesBefore;
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.Episode;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
-import io.tocsin.model.Paging;
-import io.tocsin.model.Reason;
-import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Resolution;
-import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
-import io.tocsin.model.StateHistory;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Symptom;
 import io.tocsin.model.TeamAcks;
-import io.tocsin.model.Tracking;
-import io.tocsin.model.Transition;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.Episode;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.RecoveryLog;
+import io.tocsin.tracking.StateHistory;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -35,14 +35,14 @@ import java.util.Set;
 
 /** An alert while {@link Lifecycle} changes it. Collects the transitions and builds the {@link Decision}. */
 final class AlertUpdate {
-    private final Life before;
+    private final StoredAlert before;
     private final Instant now;
     private final String ruleHash;
     private final List<Transition> transitions = new ArrayList<>();
     private boolean trackingChanged;
     private boolean hasFindings;
     private long revision;
-    private List<Because> because;
+    private List<StoredFinding> because;
     Symptom symptom;
     AlertState state;
     boolean stale;
@@ -54,7 +54,7 @@ final class AlertUpdate {
     Double firedValue;
     Ack ack;
     Resolution resolution;
-    List<Tracking.Hold> holds;
+    List<LifecycleState.Hold> holds;
     Instant clearSince;
     Set<String> escalatedTo;
     Map<String, String> labels;
@@ -63,12 +63,12 @@ final class AlertUpdate {
     Incident incident;
     StateHistory history;
     Map<String, Instant> reminders;
-    Schedule schedule;
-    Paging paging;
+    EscalationSchedule schedule;
+    PagingState paging;
     private List<AffectedTeam> affected;
     private Episode episode;
 
-    AlertUpdate(Life life, Instant now, String ruleHash) {
+    AlertUpdate(StoredAlert life, Instant now, String ruleHash) {
         this.before = life;
         this.now = now;
         this.ruleHash = ruleHash;
@@ -102,7 +102,7 @@ final class AlertUpdate {
     }
 
     /** The alert before this change. */
-    Life before() {
+    StoredAlert before() {
         return before;
     }
 
@@ -117,20 +117,20 @@ final class AlertUpdate {
     }
 
     /** Adds a transition, which raises the revision by one. */
-    AlertUpdate transition(ChangeKind kind, Cause cause, String detail) {
+    AlertUpdate transition(ChangeKind kind, TransitionCause cause, String detail) {
         return transition(kind, null, cause, detail, null, List.of());
     }
 
-    AlertUpdate transition(ChangeKind kind, Reason reason, Cause cause, String detail) {
+    AlertUpdate transition(ChangeKind kind, ChangeReason reason, TransitionCause cause, String detail) {
         return transition(kind, reason, cause, detail, null, List.of());
     }
 
-    AlertUpdate transition(ChangeKind kind, Cause cause, String detail, String by, List<String> to) {
+    AlertUpdate transition(ChangeKind kind, TransitionCause cause, String detail, String by, List<String> to) {
         return transition(kind, null, cause, detail, by, to);
     }
 
     private AlertUpdate transition(
-            ChangeKind kind, Reason reason, Cause cause, String detail, String by, List<String> to) {
+            ChangeKind kind, ChangeReason reason, TransitionCause cause, String detail, String by, List<String> to) {
         revision++;
         transitions.add(
                 new Transition(before.alert().id(), revision, kind, reason, now, cause, detail, by, to, List.of()));
@@ -173,13 +173,13 @@ final class AlertUpdate {
     }
 
     /** Goes on with other rows. The names of those that have left are called no more. */
-    AlertUpdate reschedule(Schedule other) {
+    AlertUpdate reschedule(EscalationSchedule other) {
         schedule = other;
         escalatedTo.removeAll(other.left().keySet());
         other.rows().stream()
                 .flatMap(row -> row.names().stream()
                         .filter(name -> row.isOfRule()
-                                ? row.doneMillis() != Schedule.Row.NOTHING_DONE
+                                ? row.doneMillis() != EscalationSchedule.Row.NOTHING_DONE
                                 : !other.escalated()
                                         .getOrDefault(name, Instant.MIN)
                                         .isBefore(row.since())))
@@ -192,7 +192,7 @@ final class AlertUpdate {
     void setAffected(List<AffectedTeam> teams, boolean paused) {
         affected = teams;
         trackingChanged = true;
-        TeamAcks acks = TeamAcks.of(teams, paused);
+        TeamAcks acks = AffectedTeam.acks(teams, paused);
         if (!acks.equals(before.alert().teamAcks())) {
             incident = Incident.of(before.alert()).with(acks);
         }
@@ -233,7 +233,7 @@ final class AlertUpdate {
     void beginQuietTime() {
         if (clearSince == null) {
             // the readings have been good since its windows began to drain
-            clearSince = Objects.requireNonNullElse(Tracking.Hold.allDrainingSince(holds), now);
+            clearSince = Objects.requireNonNullElse(LifecycleState.Hold.allDrainingSince(holds), now);
             holds = List.of();
             trackingChanged = true;
         }
@@ -248,12 +248,12 @@ final class AlertUpdate {
         }
     }
 
-    /** As {@link Tracking#isNormal}. */
+    /** As {@link LifecycleState#isNormal}. */
     boolean isNormal() {
-        return clearSince != null || Tracking.Hold.allDrainingSince(holds) != null || history.flapsAndIsClear();
+        return clearSince != null || LifecycleState.Hold.allDrainingSince(holds) != null || history.flapsAndIsClear();
     }
 
-    /** As {@link Life#phase}. */
+    /** As {@link StoredAlert#phase}. */
     AlertPhase phase() {
         return AlertPhase.of(state, suppression, isNormal());
     }
@@ -285,7 +285,7 @@ final class AlertUpdate {
         }
     }
 
-    List<Because> because() {
+    List<StoredFinding> because() {
         return because;
     }
 
@@ -293,7 +293,7 @@ final class AlertUpdate {
      * Sets the reasons and holds. They are stored if a rule, severity, series or hold differs, not for new values
      * alone.
      */
-    void reasons(List<Because> reasons, List<Tracking.Hold> since) {
+    void reasons(List<StoredFinding> reasons, List<LifecycleState.Hold> since) {
         if (!since.equals(holds) || !alike(reasons, because)) {
             trackingChanged = true;
         }
@@ -301,7 +301,7 @@ final class AlertUpdate {
         because = reasons;
     }
 
-    private static boolean alike(List<Because> some, List<Because> others) {
+    private static boolean alike(List<StoredFinding> some, List<StoredFinding> others) {
         return some.size() == others.size()
                 && some.stream().allMatch(one -> others.stream().anyMatch(one::like));
     }
@@ -322,7 +322,7 @@ final class AlertUpdate {
         return new Decision.Changed(life(), transitions, discarded);
     }
 
-    private Life life() {
+    private StoredAlert life() {
         Alert old = before.alert();
         Alert alert = new Alert(
                 old.id(),
@@ -349,7 +349,7 @@ final class AlertUpdate {
                 suppression,
                 incident,
                 old.nodeLabels());
-        Tracking tracking = new Tracking(
+        LifecycleState tracking = new LifecycleState(
                 before.tracking().life(),
                 holds,
                 clearSince,
@@ -366,10 +366,10 @@ final class AlertUpdate {
                 episode,
                 before.tracking().responses(),
                 before.tracking().group());
-        List<Because> reasons = new ArrayList<>(because.size());
-        for (Because one : because) {
+        List<StoredFinding> reasons = new ArrayList<>(because.size());
+        for (StoredFinding one : because) {
             reasons.add(one.under(ruleHash));
         }
-        return new Life(alert, tracking, reasons);
+        return new StoredAlert(alert, tracking, reasons);
     }
 }

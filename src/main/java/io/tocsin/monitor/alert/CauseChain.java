@@ -1,8 +1,8 @@
 package io.tocsin.monitor.alert;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Life;
 import io.tocsin.model.Suppression;
+import io.tocsin.tracking.StoredAlert;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -12,7 +12,7 @@ import java.util.function.Function;
  *
  * @param members never empty; the messages of the last one stand for all
  */
-public record CauseChain(List<Life> members) {
+public record CauseChain(List<StoredAlert> members) {
 
     /** A longer chain is cut off, which also ends a circle. */
     private static final int LONGEST = 12;
@@ -22,9 +22,9 @@ public record CauseChain(List<Life> members) {
      *
      * @param open an open alert by its id; null if there is none
      */
-    public static CauseChain from(Life cause, Function<String, Life> open) {
-        List<Life> members = new ArrayList<>();
-        Life next = cause;
+    public static CauseChain from(StoredAlert cause, Function<String, StoredAlert> open) {
+        List<StoredAlert> members = new ArrayList<>();
+        StoredAlert next = cause;
         while (next != null && members.size() < LONGEST) {
             members.add(next);
             Alert alert = next.alert();
@@ -36,7 +36,7 @@ public record CauseChain(List<Life> members) {
     }
 
     /** The last member. */
-    public Life top() {
+    public StoredAlert top() {
         return members.get(members.size() - 1);
     }
 }

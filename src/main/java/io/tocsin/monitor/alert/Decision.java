@@ -1,7 +1,7 @@
 package io.tocsin.monitor.alert;
 
-import io.tocsin.model.Life;
-import io.tocsin.model.Transition;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.util.List;
 
 /** What {@link Lifecycle} decides about a signal. */
@@ -11,16 +11,16 @@ public sealed interface Decision {
      *
      * @param life the alert to go on with: the same, with its present figures
      */
-    record NothingToStore(Life life) implements Decision {}
+    record NothingToStore(StoredAlert life) implements Decision {}
 
     /**
      * The alert has changed and has to be stored.
      *
      * @param life the alert after the signal; each transition has raised its revision by one
-     * @param transitions what happened, in order; empty if only {@link io.tocsin.model.Tracking} or the reasons changed
+     * @param transitions what happened, in order; empty if only {@link io.tocsin.tracking.LifecycleState} or the reasons changed
      * @param discarded whether the alert was pending and lapsed, so that its id is free again
      */
-    record Changed(Life life, List<Transition> transitions, boolean discarded) implements Decision {
+    record Changed(StoredAlert life, List<Transition> transitions, boolean discarded) implements Decision {
         public Changed {
             transitions = List.copyOf(transitions);
         }

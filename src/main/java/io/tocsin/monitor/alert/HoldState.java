@@ -1,15 +1,15 @@
 package io.tocsin.monitor.alert;
 
-import io.tocsin.model.Because;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Posting;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Symptom;
-import io.tocsin.model.Tracking.Hold;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.LifecycleState.Hold;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -26,10 +26,10 @@ import java.util.Objects;
  * @param held the findings whose hold is over, worst first; of those that are draining, only the ones that change no severity
  * @param holds since when each rule has found each severity
  */
-record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
+record HoldState(List<ActiveFinding> all, List<ActiveFinding> held, List<Hold> holds) {
     private static final int MAX_REASONS = 8;
-    private static final Comparator<Standing> WORST_FIRST = Comparator.comparing(
-                    (Standing standing) -> standing.finding().severity(), Comparator.reverseOrder())
+    private static final Comparator<ActiveFinding> WORST_FIRST = Comparator.comparing(
+                    (ActiveFinding standing) -> standing.finding().severity(), Comparator.reverseOrder())
             .thenComparing(standing -> standing.finding().holdFor(), Comparator.reverseOrder())
             .thenComparing(standing -> standing.rule().name())
             .thenComparing(standing -> standing.finding().message());
@@ -41,16 +41,16 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
      *     it has none
      */
     static HoldState of(Signal.Findings findings, List<Hold> before, Severity known, Instant now) {
-        List<Standing> standing = findings.standing();
-        List<Standing> all = standing.size() == 1
+        List<ActiveFinding> standing = findings.standing();
+        List<ActiveFinding> all = standing.size() == 1
                 ? standing
                 : standing.stream().sorted(WORST_FIRST).toList();
         List<Hold> holds = new ArrayList<>(all.size());
-        List<Standing> held = new ArrayList<>(all.size());
+        List<ActiveFinding> held = new ArrayList<>(all.size());
         // a good reading proves nothing once readings are missing
         boolean isCurrent = findings.lost().isEmpty() && !Boolean.FALSE.equals(findings.fresh());
         boolean allDrain = isCurrent;
-        for (Standing one : all) {
+        for (ActiveFinding one : all) {
             Hold hold = find(holds, one);
             if (hold == null) {
                 hold = find(before, one);
@@ -77,7 +77,7 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
      * When a new hold begins. That of a figure which has not been clear since it was last beyond its limit is over at once, as in a
      * limit table. Otherwise a critical alert that swings around its limit would fall to a warning for each new hold.
      */
-    private static Instant begin(Standing one, List<Hold> before, Instant now) {
+    private static Instant begin(ActiveFinding one, List<Hold> before, Instant now) {
         for (Hold hold : before) {
             if (hold.severity() == one.finding().severity()
                     && RuleRef.isClearOf(hold.rule(), one.rule().name())) {
@@ -92,13 +92,13 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
      * same severity for the key: a rule that has its limit in its name is renamed with the limit. A finding that has
      * only got another severity keeps the hold of its rule.
      */
-    static List<Hold> inherited(List<Hold> before, List<Standing> standing) {
+    static List<Hold> inherited(List<Hold> before, List<ActiveFinding> standing) {
         List<Hold> orphans = before.stream()
                 .filter(hold -> standing.stream()
                         .noneMatch(one -> hold.rule().equals(one.rule().name())))
                 .toList();
         List<Hold> holds = new ArrayList<>(before);
-        for (Standing one : standing) {
+        for (ActiveFinding one : standing) {
             if (find(holds, one) == null) {
                 before.stream()
                         .filter(hold -> hold.rule().equals(one.rule().name())
@@ -113,7 +113,7 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
         return holds;
     }
 
-    private static Hold find(List<Hold> holds, Standing standing) {
+    private static Hold find(List<Hold> holds, ActiveFinding standing) {
         for (Hold hold : holds) {
             if (hold.severity() == standing.finding().severity()
                     && hold.rule().equals(standing.rule().name())) {
@@ -124,9 +124,9 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
     }
 
     /** When the next hold ends; null if none is running. */
-    static Instant nextHoldEnd(List<Standing> standing, List<Hold> holds, Instant now) {
+    static Instant nextHoldEnd(List<ActiveFinding> standing, List<Hold> holds, Instant now) {
         Instant next = null;
-        for (Standing one : standing) {
+        for (ActiveFinding one : standing) {
             Hold hold = find(holds, one);
             Instant end = hold == null ? null : hold.since().plus(one.finding().holdFor());
             if (end != null && end.isAfter(now) && (next == null || end.isBefore(next))) {
@@ -142,7 +142,7 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
     }
 
     /** The holds, including those of lost reasons. */
-    List<Hold> holds(List<Hold> before, List<Because> lost) {
+    List<Hold> holds(List<Hold> before, List<StoredFinding> lost) {
         if (lost.isEmpty()) {
             return holds;
         }
@@ -153,8 +153,8 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
     }
 
     /** The first reasons to store with a new alert. */
-    List<Because> because() {
-        List<Because> reasons = new ArrayList<>(Math.min(all.size(), MAX_REASONS));
+    List<StoredFinding> because() {
+        List<StoredFinding> reasons = new ArrayList<>(Math.min(all.size(), MAX_REASONS));
         for (int i = 0; i < all.size() && i < MAX_REASONS; i++) {
             reasons.add(all.get(i).because());
         }
@@ -165,22 +165,22 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
      * The reasons to store: the lost ones, then the findings. If there are too many, those stored before have priority,
      * so that the choice does not change with every reading.
      */
-    List<Because> because(List<Because> before, List<Because> lost) {
+    List<StoredFinding> because(List<StoredFinding> before, List<StoredFinding> lost) {
         if (lost.isEmpty() && all.size() <= MAX_REASONS) {
             return because();
         }
-        List<Because> reasons = new ArrayList<>(lost.subList(0, Math.min(lost.size(), MAX_REASONS)));
+        List<StoredFinding> reasons = new ArrayList<>(lost.subList(0, Math.min(lost.size(), MAX_REASONS)));
         all.stream()
-                .map(Standing::because)
+                .map(ActiveFinding::because)
                 .sorted(Comparator.comparing(one -> before.stream().noneMatch(one::like)))
                 .limit(MAX_REASONS - reasons.size())
-                .sorted(Comparator.comparing(Because::severity).reversed())
+                .sorted(Comparator.comparing(StoredFinding::severity).reversed())
                 .forEach(reasons::add);
         return reasons;
     }
 
     /** The findings that word the alert: those whose hold is over, or all while there are none. */
-    private List<Standing> decisive() {
+    private List<ActiveFinding> decisive() {
         return held.isEmpty() ? all : held;
     }
 
@@ -213,7 +213,7 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
 
     Duration shortestHold() {
         Duration shortest = worst().holdFor();
-        for (Standing one : all) {
+        for (ActiveFinding one : all) {
             Duration other = one.finding().holdFor();
             shortest = other.compareTo(shortest) < 0 ? other : shortest;
         }
@@ -229,19 +229,19 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
      * severity.
      */
     Symptom symptom(Severity severity, Symptom otherwise) {
-        List<Standing> upTo = all.stream()
+        List<ActiveFinding> upTo = all.stream()
                 .filter(one -> one.finding().severity().compareTo(severity) <= 0)
                 .toList();
         return upTo.isEmpty() || upTo.get(0).finding().severity() != severity ? otherwise : symptom(upTo);
     }
 
-    private static Symptom symptom(List<Standing> findings) {
+    private static Symptom symptom(List<ActiveFinding> findings) {
         Finding worst = findings.get(0).finding();
         Duration quietFor = worst.quietFor();
         List<RuleRef> rules = new ArrayList<>(1);
         Map<String, String> sent = null;
         Map<String, String> annotations = null;
-        for (Standing one : findings) {
+        for (ActiveFinding one : findings) {
             sent = sent == null ? SentLabels.of(worst.alertType(), one.facts()) : sent;
             annotations = annotations == null ? Posting.annotationsOf(worst.alertType(), one.facts()) : annotations;
             Duration other = one.finding().quietFor();

@@ -1,14 +1,14 @@
 package io.tocsin.monitor.alert;
 
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Episode;
-import io.tocsin.model.Life;
-import io.tocsin.model.Paging;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.Tracking;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.Episode;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ final class Interruptions {
     private Interruptions() {}
 
     /** Whether the own route of an alert escalates as that of a critical problem, or will with its next bad reading. */
-    private static boolean escalatesAsCritical(Life life) {
+    private static boolean escalatesAsCritical(StoredAlert life) {
         Alert alert = life.alert();
         return alert.state() == AlertState.FIRING
                 && alert.severity() == Severity.CRITICAL
@@ -42,12 +42,12 @@ final class Interruptions {
 
     /** Keeps the escalation that the alert had before this change, if it was that of a critical problem. */
     static void interrupt(AlertUpdate update, Instant now) {
-        Life life = update.before();
+        StoredAlert life = update.before();
         if (!escalatesAsCritical(life)) {
             return;
         }
-        Tracking tracking = life.tracking();
-        Map<String, Paging.Wait> waiting = new HashMap<>(tracking.paging().waiting());
+        LifecycleState tracking = life.tracking();
+        Map<String, PagingState.Wait> waiting = new HashMap<>(tracking.paging().waiting());
         if (!life.resumedAt(now)) {
             // these were sent; of an escalation that has only just gone on, they are overdue
             waiting.values().removeIf(wait -> wait.due().isBefore(now));
@@ -113,7 +113,7 @@ final class Interruptions {
     }
 
     /** Has an alert that fires take over from the one before it, with the affected teams that still wait for a response. */
-    static void inherit(AlertUpdate update, Life earlier) {
+    static void inherit(AlertUpdate update, StoredAlert earlier) {
         Instant end = earlier.alert().resolution().at();
         List<AffectedTeam> teams = earlier.tracking().affected().stream()
                 .map(team -> team.running() ? team.interrupted(end) : team)

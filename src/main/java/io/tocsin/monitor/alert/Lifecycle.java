@@ -1,33 +1,33 @@
 package io.tocsin.monitor.alert;
 
 import io.tocsin.model.Ack;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
 import io.tocsin.model.Change;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Circumstance;
 import io.tocsin.model.Escalation;
 import io.tocsin.model.FlapDetection;
-import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
-import io.tocsin.model.Paging;
-import io.tocsin.model.Reason;
-import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.Resolution.Basis;
-import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
-import io.tocsin.model.StateHistory;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
-import io.tocsin.model.Tracking;
-import io.tocsin.model.Tracking.Hold;
-import io.tocsin.model.WebhookAlert;
+import io.tocsin.sources.WebhookAlert;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.LifecycleState.Hold;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.RecoveryLog;
+import io.tocsin.tracking.StateHistory;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -83,7 +83,7 @@ import java.util.Set;
  * <tr><td>flapping, acknowledged</td><td>a finding is back after a lasting normal phase</td><td>firing, level 0, not flapping (fired)</td></tr>
  * </table>
  *
- * <p>While the problem of an open alert {@linkplain Tracking#isNormal is gone}, it does not escalate and its acknowledgement does
+ * <p>While the problem of an open alert {@linkplain LifecycleState#isNormal is gone}, it does not escalate and its acknowledgement does
  * not expire. What has become due is carried out when the problem is back.
  *
  * <p>Where the table says level 0, a critical problem that has only been away for a short time goes on with its escalation
@@ -119,7 +119,7 @@ public final class Lifecycle {
      * @param history the changes of earlier alerts of the key
      * @param earlier the resolved alert whose escalation it takes over if it fires now; null if there is none
      */
-    public record Predecessors(long life, long revision, StateHistory history, Life earlier) {}
+    public record Predecessors(long life, long revision, StateHistory history, StoredAlert earlier) {}
 
     /** Opens an alert for a key that has at least one finding. */
     public Decision open(AlertKey key, Predecessors predecessors, Signal.Findings findings, Instant now) {
@@ -148,7 +148,7 @@ public final class Lifecycle {
                 null,
                 null,
                 List.of());
-        Tracking tracking = new Tracking(
+        LifecycleState tracking = new LifecycleState(
                 predecessors.life(),
                 state.holds(),
                 null,
@@ -159,13 +159,13 @@ public final class Lifecycle {
                 predecessors.history(),
                 Set.of(),
                 Map.of(),
-                Schedule.NONE,
+                EscalationSchedule.NONE,
                 List.of(),
-                Paging.NONE,
+                PagingState.NONE,
                 null,
                 List.of(),
                 GroupState.NONE);
-        AlertUpdate update = new AlertUpdate(new Life(alert, tracking, state.because()), now, ruleHash);
+        AlertUpdate update = new AlertUpdate(new StoredAlert(alert, tracking, state.because()), now, ruleHash);
         if (state.held().isEmpty()) {
             String detail = "fires if it lasts for " + Text.duration(state.shortestHold());
             return update.transition(ChangeKind.PENDING, findings.cause(), detail)
@@ -176,7 +176,7 @@ public final class Lifecycle {
     }
 
     /** When the next {@code holdFor} of an alert's findings ends; null if none is running. */
-    public static Instant nextHoldEnd(Life life, List<Standing> standing, Instant now) {
+    public static Instant nextHoldEnd(StoredAlert life, List<ActiveFinding> standing, Instant now) {
         return HoldState.nextHoldEnd(standing, life.tracking().holds(), now);
     }
 
@@ -185,12 +185,12 @@ public final class Lifecycle {
      *
      * @param earlier as in {@link Predecessors}
      */
-    public Decision decide(Life life, Signal.Findings findings, Life earlier, Instant now) {
+    public Decision decide(StoredAlert life, Signal.Findings findings, StoredAlert earlier, Instant now) {
         return findings(new AlertUpdate(life, now, ruleHash), findings, earlier, now);
     }
 
     /** Decides what a signal does to an existing alert. */
-    public Decision decide(Life life, Signal signal, Instant now) {
+    public Decision decide(StoredAlert life, Signal signal, Instant now) {
         Alert alert = life.alert();
         if (signal instanceof Signal.Acknowledge late && life.awaitsReturn(now)) {
             // no transition, as receivers and programs have seen the last change of the alert
@@ -248,7 +248,7 @@ public final class Lifecycle {
         } else if (signal instanceof Signal.MoreConsequences more) {
             String detail =
                     Incident.GREW + more.count() + (more.count() == 1 ? " alert: " : " alerts: ") + more.consequences();
-            return update.transition(ChangeKind.ROUTED, Reason.CONSEQUENCES, Cause.DEADLINE, detail)
+            return update.transition(ChangeKind.ROUTED, ChangeReason.CONSEQUENCES, TransitionCause.DEADLINE, detail)
                     .decision();
         } else if (signal instanceof Signal.Release release) {
             return release(update, release);
@@ -267,9 +267,9 @@ public final class Lifecycle {
         return resolve(alert, update, (Signal.Resolve) signal, now);
     }
 
-    private static Decision findings(AlertUpdate update, Signal.Findings findings, Life earlier, Instant now) {
+    private static Decision findings(AlertUpdate update, Signal.Findings findings, StoredAlert earlier, Instant now) {
         if (findings.expired() && !Boolean.TRUE.equals(findings.fresh())) {
-            return end(update, Cause.EXPIRY, new Resolution(now, NO_NEWS, null, null, Basis.NO_DATA));
+            return end(update, TransitionCause.EXPIRY, new Resolution(now, NO_NEWS, null, null, Basis.NO_DATA));
         }
         if (!findings.standing().isEmpty()) {
             return continued(update, findings, earlier, now);
@@ -279,8 +279,8 @@ public final class Lifecycle {
 
     /** The findings ended on evidence or by a change of rules. */
     private static Decision cleared(AlertUpdate update, Signal.Findings findings, Instant now) {
-        if (findings.cause() == Cause.RULES) {
-            return end(update, Cause.RULES, new Resolution(now, RULES_CHANGED, null, null, Basis.RULES));
+        if (findings.cause() == TransitionCause.RULES) {
+            return end(update, TransitionCause.RULES, new Resolution(now, RULES_CHANGED, null, null, Basis.RULES));
         }
         boolean ended = !findings.outcome().ended().isEmpty();
         if (update.state == AlertState.PENDING) {
@@ -335,9 +335,10 @@ public final class Lifecycle {
                 .decision();
     }
 
-    private static Decision continued(AlertUpdate update, Signal.Findings findings, Life earlier, Instant now) {
-        List<Hold> before =
-                findings.cause() == Cause.RULES ? HoldState.inherited(update.holds, findings.standing()) : update.holds;
+    private static Decision continued(AlertUpdate update, Signal.Findings findings, StoredAlert earlier, Instant now) {
+        List<Hold> before = findings.cause() == TransitionCause.RULES
+                ? HoldState.inherited(update.holds, findings.standing())
+                : update.holds;
         Severity severity = update.symptom.severity();
         boolean wasNormal = update.isNormal();
         boolean hasFired = update.state != AlertState.PENDING && !update.history.flapsAndIsClear();
@@ -375,7 +376,8 @@ public final class Lifecycle {
     }
 
     /** A finding of an alert that flaps is back. Returns the severity to compare the present one with. */
-    private static Severity firedAgain(AlertUpdate update, HoldState state, Severity before, Cause cause, Instant now) {
+    private static Severity firedAgain(
+            AlertUpdate update, HoldState state, Severity before, TransitionCause cause, Instant now) {
         Severity severity = update.symptom.severity();
         Duration recovered =
                 update.history.recoveredFor(now, update.symptom.quietFor().minus(state.shortestHold()));
@@ -412,7 +414,8 @@ public final class Lifecycle {
         return severity;
     }
 
-    private static void fire(AlertUpdate update, HoldState state, Life earlier, Cause cause, Instant now) {
+    private static void fire(
+            AlertUpdate update, HoldState state, StoredAlert earlier, TransitionCause cause, Instant now) {
         update.state = AlertState.FIRING;
         update.symptom = state.symptom();
         if (!update.history.changes().isEmpty()) {
@@ -440,7 +443,7 @@ public final class Lifecycle {
         }
     }
 
-    private static void severityChanged(AlertUpdate update, Severity before, Cause cause, Instant now) {
+    private static void severityChanged(AlertUpdate update, Severity before, TransitionCause cause, Instant now) {
         Severity severity = update.symptom.severity();
         String detail = "from " + before.wire() + " to " + severity.wire();
         if (severity != before) {
@@ -453,7 +456,7 @@ public final class Lifecycle {
             update.state = AlertState.FIRING;
             update.ack = null;
             Interruptions.resumeOrRestart(update, now);
-            update.schedule = update.schedule.withRise(new Schedule.Rise(before, now));
+            update.schedule = update.schedule.withRise(new EscalationSchedule.Rise(before, now));
             update.transition(ChangeKind.RAISED, cause, detail).stating(Circumstance.mechanics(detail));
         } else if (severity.compareTo(before) < 0) {
             Interruptions.interrupt(update, now);
@@ -462,7 +465,7 @@ public final class Lifecycle {
         }
     }
 
-    private static AlertUpdate stale(AlertUpdate update, boolean stale, Cause cause) {
+    private static AlertUpdate stale(AlertUpdate update, boolean stale, TransitionCause cause) {
         if (update.stale != stale) {
             update.stale = stale;
             update.transition(
@@ -473,12 +476,12 @@ public final class Lifecycle {
         return update;
     }
 
-    private static Decision end(AlertUpdate update, Cause cause, Resolution resolution) {
+    private static Decision end(AlertUpdate update, TransitionCause cause, Resolution resolution) {
         boolean pending = update.state == AlertState.PENDING;
         update.state = AlertState.RESOLVED;
         update.resolution = resolution;
         if (resolution.by() == null
-                && cause != Cause.RULES
+                && cause != TransitionCause.RULES
                 && !update.before().alert().escalationPaused()) {
             Interruptions.interrupt(update, resolution.at());
         } else {
@@ -503,14 +506,14 @@ public final class Lifecycle {
         update.ack = ack;
         update.forgetTakeOver();
         Interruptions.forget(update);
-        return update.transition(ChangeKind.ACKNOWLEDGED, Cause.COMMAND, detail, ack.by(), List.of())
+        return update.transition(ChangeKind.ACKNOWLEDGED, TransitionCause.COMMAND, detail, ack.by(), List.of())
                 .decision();
     }
 
     private static Decision changeAck(AlertUpdate update, Signal.ChangeAck signal, Instant now) {
         if (update.ack != null && !signal.applyTo(update.ack, now).equals(update.ack)) {
             update.ack = signal.applyTo(update.ack, now);
-            update.transition(ChangeKind.ROUTED, Cause.COMMAND, signal.detail());
+            update.transition(ChangeKind.ROUTED, TransitionCause.COMMAND, signal.detail());
         }
         return update.decision();
     }
@@ -519,16 +522,16 @@ public final class Lifecycle {
     private static Decision withdraw(AlertUpdate update, Signal.Withdraw signal, Instant now) {
         if (update.ack != null && update.isNormal() && !signal.atOnce()) {
             update.ack = update.ack.until(now);
-            update.transition(ChangeKind.ROUTED, Cause.COMMAND, signal.detail(update.ack))
+            update.transition(ChangeKind.ROUTED, TransitionCause.COMMAND, signal.detail(update.ack))
                     .stating(Circumstance.of(Circumstance.Kind.HANDED_ON));
         } else if (update.ack != null) {
-            endAck(update, Cause.COMMAND, signal.detail(update.ack));
+            endAck(update, TransitionCause.COMMAND, signal.detail(update.ack));
         }
         return update.decision();
     }
 
     /** The acknowledgement of a team, and that of an alert whose problem is gone, only gets its end: it expires as any other. */
-    private static Decision unacknowledge(Life life, AlertUpdate update, String via, Instant now) {
+    private static Decision unacknowledge(StoredAlert life, AlertUpdate update, String via, Instant now) {
         List<AffectedTeam> teams = life.tracking().affected().stream()
                 .map(team -> team.hasOwnAck() && via.equals(team.ack().via())
                         ? team.acknowledged(team.ack().until(now), team.ackedFrom())
@@ -543,7 +546,7 @@ public final class Lifecycle {
             update.ack = update.ack.until(now);
         } else if (own) {
             String detail = Ack.withdrawnAt(via) + "the acknowledgement by " + update.ack.by() + " has ended";
-            endAck(update, Cause.COMMAND, detail);
+            endAck(update, TransitionCause.COMMAND, detail);
             update.stating(Circumstance.withdrawnAt(via));
         }
         return update.decision();
@@ -551,7 +554,10 @@ public final class Lifecycle {
 
     private static Decision startAgain(AlertUpdate update, Signal.StartsAgain signal) {
         if (update.ack != null) {
-            endAck(update, Cause.READING, signal.detail() + " since the acknowledgement by " + update.ack.by());
+            endAck(
+                    update,
+                    TransitionCause.READING,
+                    signal.detail() + " since the acknowledgement by " + update.ack.by());
         }
         if (!update.teamAcks().given().isEmpty()) {
             update.expireTeamAcks();
@@ -565,11 +571,11 @@ public final class Lifecycle {
 
     private static void expireAck(AlertUpdate update, Instant now) {
         if (update.ack != null && update.ack.hasExpired(now) && !update.isNormal()) {
-            endAck(update, Cause.DEADLINE, "acknowledgement by " + update.ack.by() + " expired");
+            endAck(update, TransitionCause.DEADLINE, "acknowledgement by " + update.ack.by() + " expired");
         }
     }
 
-    private static void endAck(AlertUpdate update, Cause cause, String detail) {
+    private static void endAck(AlertUpdate update, TransitionCause cause, String detail) {
         update.state = AlertState.FIRING;
         update.ack = null;
         update.resumeEscalation();
@@ -599,7 +605,7 @@ public final class Lifecycle {
         update.escalatedTo.addAll(to);
         return update.transition(
                         ChangeKind.ESCALATED,
-                        signal.by() == null ? Cause.DEADLINE : Cause.COMMAND,
+                        signal.by() == null ? TransitionCause.DEADLINE : TransitionCause.COMMAND,
                         reason,
                         signal.by(),
                         to)
@@ -609,7 +615,7 @@ public final class Lifecycle {
     private static Decision remind(AlertUpdate update, Signal.Remind signal) {
         update.reminders = signal.reminders();
         String detail = "reminder to " + String.join(", ", signal.to());
-        return update.transition(ChangeKind.ROUTED, Cause.DEADLINE, detail, null, signal.to())
+        return update.transition(ChangeKind.ROUTED, TransitionCause.DEADLINE, detail, null, signal.to())
                 .decision();
     }
 
@@ -627,13 +633,13 @@ public final class Lifecycle {
             update.escalatedTo.clear();
             update.restartEscalation();
         }
-        update.transition(ChangeKind.ROUTED, Reason.RELEASED, signal.cause(), signal.detail());
+        update.transition(ChangeKind.ROUTED, ChangeReason.RELEASED, signal.cause(), signal.detail());
         // without a repair, the reason is only about who pages for whom
         return (signal.anew() ? update : update.stating(Circumstance.mechanics(signal.detail()))).decision();
     }
 
     /** The last word of the messages that a cause has taken over is that it has resolved, so whoever has responded is notified again. */
-    private static void endAcksWithCause(AlertUpdate update, Cause cause) {
+    private static void endAcksWithCause(AlertUpdate update, TransitionCause cause) {
         // a silence may have come between the cause and the release
         if (!update.hasLostItsMessages()) {
             return;
@@ -660,8 +666,9 @@ public final class Lifecycle {
             update.beginIncident();
             Circumstance why = signal.end() == null
                     ? Circumstance.mechanics(Suppression.CAUSE_HAS_FIRED)
-                    : before.circumstance(signal.end());
-            return update.transition(ChangeKind.ROUTED, before.over(signal.end()), signal.cause(), why.phrase())
+                    : Circumstance.after(before, signal.end());
+            return update.transition(
+                            ChangeKind.ROUTED, ChangeReason.after(before, signal.end()), signal.cause(), why.phrase())
                     .stating(why)
                     .decision();
         }
@@ -718,7 +725,7 @@ public final class Lifecycle {
         }
         return end(
                 update,
-                Cause.COMMAND,
+                TransitionCause.COMMAND,
                 new Resolution(now, "resolved by " + signal.by(), signal.by(), null, Basis.REMOVAL));
     }
 }

@@ -1,17 +1,17 @@
 package io.tocsin.monitor.alert;
 
 import io.tocsin.model.Ack;
-import io.tocsin.model.AffectedTeam;
-import io.tocsin.model.Because;
-import io.tocsin.model.Cause;
 import io.tocsin.model.Escalation;
 import io.tocsin.model.FlapDetection;
-import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Resolution;
-import io.tocsin.model.Schedule;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.RecoveryLog;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,13 +37,13 @@ public sealed interface Signal {
      * @param outcome how the findings have ended; null for {@link Outcome#UNKNOWN}
      */
     record Findings(
-            List<Standing> standing,
-            List<Because> lost,
-            Cause cause,
+            List<ActiveFinding> standing,
+            List<StoredFinding> lost,
+            TransitionCause cause,
             Boolean fresh,
             boolean expired,
             Instant noReadingsUntil,
-            Function<Standing, Instant> validUntil,
+            Function<ActiveFinding, Instant> validUntil,
             Outcome outcome)
             implements Signal {
         public Findings {
@@ -61,7 +61,7 @@ public sealed interface Signal {
          * Whether a finding has lasted until an instant that has passed: by a reading that arrived since, or was valid then.
          * Silence proves it only to a rule on silence.
          */
-        boolean lastsUntil(Standing one, Instant end) {
+        boolean lastsUntil(ActiveFinding one, Instant end) {
             Instant valid = validUntil.apply(one);
             return valid == null || !valid.isBefore(end);
         }
@@ -73,7 +73,7 @@ public sealed interface Signal {
      * @param value the present value of the reading that the alert is about; null if unknown
      * @param ended its reasons if it is over because a series has ended, with the readings marked as such; otherwise empty
      */
-    record Outcome(Double value, List<Because> ended) {
+    record Outcome(Double value, List<StoredFinding> ended) {
         static final Outcome UNKNOWN = new Outcome(null, List.of());
     }
 
@@ -183,7 +183,7 @@ public sealed interface Signal {
      * @param by the person who asks for it before its time; null if none does
      * @param schedule the alert's schedule after this level; null if it stays as it is
      */
-    record Escalate(List<Escalation> escalations, Instant since, boolean early, String by, Schedule schedule)
+    record Escalate(List<Escalation> escalations, Instant since, boolean early, String by, EscalationSchedule schedule)
             implements Signal {
         public Escalate {
             escalations = List.copyOf(escalations);
@@ -205,7 +205,7 @@ public sealed interface Signal {
      *
      * @param schedule the one for these rows
      */
-    record Reschedule(Schedule schedule) implements Signal {}
+    record Reschedule(EscalationSchedule schedule) implements Signal {}
 
     /**
      * The teams that the alert affects have changed.
@@ -216,14 +216,14 @@ public sealed interface Signal {
      * @param detail one line for the history; null if the change is not worth one
      * @param handsOn whether a person has withdrawn the acknowledgement of a team, or passed the alert on for one
      */
-    record Teams(List<AffectedTeam> teams, boolean paused, Cause cause, String detail, boolean handsOn)
+    record Teams(List<AffectedTeam> teams, boolean paused, TransitionCause cause, String detail, boolean handsOn)
             implements Signal {}
 
     /**
      * A firing alert is due to be repeated.
      *
      * @param to the receivers to notify
-     * @param reminders replaces {@link io.tocsin.model.Tracking#reminders}
+     * @param reminders replaces {@link io.tocsin.tracking.LifecycleState#reminders}
      */
     record Remind(List<String> to, Map<String, Instant> reminders) implements Signal {}
 
@@ -235,9 +235,9 @@ public sealed interface Signal {
      * @param by the user who said so; null if no user did
      * @param basis what the end rests on
      */
-    record Gone(Cause cause, String because, String by, Resolution.Basis basis) implements Signal {
+    record Gone(TransitionCause cause, String because, String by, Resolution.Basis basis) implements Signal {
         /** One that says nothing about a repair. */
-        public Gone(Cause cause, String because, String by) {
+        public Gone(TransitionCause cause, String because, String by) {
             this(cause, because, by, Resolution.Basis.REMOVAL);
         }
     }
@@ -265,7 +265,7 @@ public sealed interface Signal {
      * @param anew whether its escalation begins at level 0, instead of being where it would have got alone
      * @param cause what made this known
      */
-    record Release(String detail, boolean anew, Cause cause) implements Signal {}
+    record Release(String detail, boolean anew, TransitionCause cause) implements Signal {}
 
     /**
      * Whether the rules ask for a flap detection of the alert.
@@ -281,7 +281,7 @@ public sealed interface Signal {
      * @param end how the suppression before has ended; null if one goes on, or if it was the wait for a likely cause that has fired
      * @param cause what made this known
      */
-    record Suppress(Suppression suppression, Suppression.End end, Cause cause) implements Signal {}
+    record Suppress(Suppression suppression, Suppression.End end, TransitionCause cause) implements Signal {}
 
     /**
      * A recovery action begins, ends, waits or is stopped.
@@ -291,7 +291,7 @@ public sealed interface Signal {
      * @param by the action, or the person who stops it
      * @param detail one line for people
      */
-    record Recover(RecoveryLog log, Cause cause, String by, String detail) implements Signal {}
+    record Recover(RecoveryLog log, TransitionCause cause, String by, String detail) implements Signal {}
 
     /**
      * The receivers of the alert change with the configuration, or with who is on call and can be reached.
@@ -299,5 +299,5 @@ public sealed interface Signal {
      * @param detail one line for people
      * @param cause what made this known
      */
-    record Reroute(String detail, Cause cause) implements Signal {}
+    record Reroute(String detail, TransitionCause cause) implements Signal {}
 }

@@ -1,8 +1,8 @@
 package io.tocsin.monitor.alert;
 
-import io.tocsin.model.Because;
 import io.tocsin.model.Symptom;
-import io.tocsin.model.Tracking.Hold;
+import io.tocsin.tracking.LifecycleState.Hold;
+import io.tocsin.tracking.StoredFinding;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +12,7 @@ import java.util.Map;
  *
  * @param lost at least one
  */
-record UnconfirmedReasons(List<Because> lost) {
+record UnconfirmedReasons(List<StoredFinding> lost) {
 
     /** The holds that belong to these reasons. They continue, so a reason that comes back has held all the time. */
     List<Hold> holds(List<Hold> before) {
@@ -24,8 +24,8 @@ record UnconfirmedReasons(List<Because> lost) {
                 .toList();
     }
 
-    Because worst() {
-        return lost.stream().max(Comparator.comparing(Because::severity)).orElseThrow();
+    StoredFinding worst() {
+        return lost.stream().max(Comparator.comparing(StoredFinding::severity)).orElseThrow();
     }
 
     /**
@@ -33,7 +33,7 @@ record UnconfirmedReasons(List<Because> lost) {
      * severity; otherwise it is that of a reason with its severity.
      */
     Symptom remainingSymptom(Symptom before) {
-        List<Because> alike =
+        List<StoredFinding> alike =
                 lost.stream().filter(one -> one.severity() == before.severity()).toList();
         return alike.isEmpty() || alike.stream().anyMatch(one -> one.message().equals(before.message()))
                 ? before
@@ -43,7 +43,7 @@ record UnconfirmedReasons(List<Because> lost) {
     /**
      * The symptom by a reason. It has no value, limit and details, since the known ones belong to a finding that is over.
      */
-    Symptom symptom(Symptom before, Because reason) {
+    Symptom symptom(Symptom before, StoredFinding reason) {
         return new Symptom(
                 reason.severity(),
                 reason.message(),
@@ -53,7 +53,7 @@ record UnconfirmedReasons(List<Because> lost) {
                 Map.of(),
                 reason.quietFor(),
                 before.runbook(),
-                lost.stream().map(Because::rule).distinct().toList(),
+                lost.stream().map(StoredFinding::rule).distinct().toList(),
                 before.sent(),
                 before.annotations());
     }

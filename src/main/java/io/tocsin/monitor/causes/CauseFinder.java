@@ -3,12 +3,12 @@ package io.tocsin.monitor.causes;
 import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.coverage.SeveralNodes;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -46,7 +46,7 @@ public final class CauseFinder {
             .thenComparing(Alert::id);
 
     private final Function<String, Map<String, CauseLink>> causes;
-    private final Function<String, Life> open;
+    private final Function<String, StoredAlert> open;
     private final ConsequenceWait wait;
     private final FlappingCauses flapping;
 
@@ -58,7 +58,7 @@ public final class CauseFinder {
      */
     public CauseFinder(
             Function<String, Map<String, CauseLink>> causes,
-            Function<String, Life> open,
+            Function<String, StoredAlert> open,
             ConsequenceWait wait,
             FlappingCauses flapping) {
         this.causes = causes;
@@ -72,20 +72,20 @@ public final class CauseFinder {
      *
      * @param mayHide whether an alert that rules name as its cause counts
      */
-    Suppression find(Life life, Cause trigger, Predicate<Life> mayHide, Instant now) {
+    Suppression find(StoredAlert life, TransitionCause trigger, Predicate<StoredAlert> mayHide, Instant now) {
         Alert alert = life.alert();
         Suppression before = alert.suppression();
         Map<String, CauseLink> links = causes.apply(alert.id());
-        List<Life> all = links.keySet().stream()
+        List<StoredAlert> all = links.keySet().stream()
                 .map(open)
                 .filter(Objects::nonNull)
                 .filter(mayHide)
                 .filter(cause ->
                         outranks(cause.alert(), alert, links.get(cause.alert().id())))
-                .sorted(Comparator.comparing(Life::alert, CAUSE_FIRST))
+                .sorted(Comparator.comparing(StoredAlert::alert, CAUSE_FIRST))
                 .toList();
-        Life recovered = null;
-        for (Life cause : all) {
+        StoredAlert recovered = null;
+        for (StoredAlert cause : all) {
             if (!cause.phase().mayStandForOthers()
                     || precedes(alert, cause.alert())
                     || waitsForLostNode(cause.alert(), alert)) {
@@ -127,7 +127,7 @@ public final class CauseFinder {
     }
 
     /** Whether an alert was notified by itself, and a cause that comes and goes must leave it alone. */
-    boolean isSeparate(Life life, Life cause, Instant now) {
+    boolean isSeparate(StoredAlert life, StoredAlert cause, Instant now) {
         return life.phase().mayNotify() && wasAnnounced(life, now) && flapping.comesAndGoes(cause, life);
     }
 
@@ -136,14 +136,14 @@ public final class CauseFinder {
      *
      * @param linked whether the alert that has suppressed it still counts as one of its causes
      */
-    private Suppression afterItsCause(Life life, Cause trigger, boolean linked, Instant now) {
-        Life cause = open.apply(life.alert().suppression().id());
+    private Suppression afterItsCause(StoredAlert life, TransitionCause trigger, boolean linked, Instant now) {
+        StoredAlert cause = open.apply(life.alert().suppression().id());
         if (cause == null) {
             return wait.afterTheEnd(life, now);
         }
         Instant normalSince = linked ? flapping.recoveredSince(cause, now) : null;
         return normalSince == null
-                ? wait.afterParting(life, trigger == Cause.READING && !linked, now)
+                ? wait.afterParting(life, trigger == TransitionCause.READING && !linked, now)
                 : wait.afterRecovery(life, life.alert().suppression(), cause, normalSince, now);
     }
 
@@ -152,18 +152,18 @@ public final class CauseFinder {
         return alert.firedAt().plus(alert.severity() == Severity.CRITICAL ? LONGEST_WAIT_IF_CRITICAL : LONGEST_WAIT);
     }
 
-    private Suppression forPendingCause(Alert alert, List<Life> causes, Instant now) {
+    private Suppression forPendingCause(Alert alert, List<StoredAlert> causes, Instant now) {
         Instant latest = endOfWait(alert);
         return causes.stream()
                 .filter(cause -> cause.alert().state() == AlertState.PENDING || flapping.countsAsPending(cause))
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .filter(cause -> latest.isAfter(now) && !cause.stale())
                 .findFirst()
                 .map(cause -> suppression(Suppression.Kind.POSSIBLE_CONSEQUENCE, cause, now, latest))
                 .orElse(null);
     }
 
-    private static Suppression consequenceOf(Life cause, Map<String, CauseLink> links, Instant now) {
+    private static Suppression consequenceOf(StoredAlert cause, Map<String, CauseLink> links, Instant now) {
         return suppression(Suppression.Kind.CONSEQUENCE, cause.alert(), now, null)
                 .waitingAfter(links.get(cause.alert().id()).waitAfterCause());
     }
@@ -171,7 +171,7 @@ public final class CauseFinder {
     /** Whether a cause that notifies no affected team has fired and is able to suppress an alert, even if another one comes first. */
     public boolean isHiddenForEverybody(Alert alert) {
         return causes.apply(alert.id()).entrySet().stream().anyMatch(link -> {
-            Life cause = link.getValue().notifiesAffected() ? null : open.apply(link.getKey());
+            StoredAlert cause = link.getValue().notifiesAffected() ? null : open.apply(link.getKey());
             return cause != null
                     && cause.phase().mayStandForOthers()
                     && !flapping.hasRecovered(cause)
@@ -187,7 +187,7 @@ public final class CauseFinder {
      * Whether receivers were notified of the alert. If it was not suppressed for some time since it fired, they were or are about
      * to be: it does not matter whether the notification is planned already.
      */
-    static boolean wasAnnounced(Life life, Instant now) {
+    static boolean wasAnnounced(StoredAlert life, Instant now) {
         Alert alert = life.alert();
         Suppression before = alert.suppression();
         if (!life.tracking().heard().isEmpty()) {
@@ -208,8 +208,8 @@ public final class CauseFinder {
     }
 
     /** How the suppression of a consequence has ended that {@link #find} finds no longer. */
-    Suppression.End end(Life life, Instant now) {
-        Life cause = open.apply(life.alert().suppression().id());
+    Suppression.End end(StoredAlert life, Instant now) {
+        StoredAlert cause = open.apply(life.alert().suppression().id());
         if ((cause == null || flapping.recoveredSince(cause, now) != null) && wait.wasInVain(life)) {
             return Suppression.End.UNCONFIRMED;
         }

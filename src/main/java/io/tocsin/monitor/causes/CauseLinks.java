@@ -4,10 +4,10 @@ import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.model.Alert;
 import io.tocsin.model.FailedNode;
-import io.tocsin.model.Life;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.WebhookAlert;
+import io.tocsin.sources.WebhookAlert;
+import io.tocsin.tracking.StoredAlert;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -17,11 +17,11 @@ import java.util.function.Function;
 /** Says which of the causes that the rules name for an alert count at present. */
 public final class CauseLinks {
     private final SessionView session;
-    private final Function<String, Life> open;
+    private final Function<String, StoredAlert> open;
     private final InhibitionExpiry expiry;
 
     /** @param open an open alert by its id; null if there is none */
-    public CauseLinks(SessionView session, Function<String, Life> open, InhibitionExpiry expiry) {
+    public CauseLinks(SessionView session, Function<String, StoredAlert> open, InhibitionExpiry expiry) {
         this.session = session;
         this.open = open;
         this.expiry = expiry;
@@ -46,10 +46,10 @@ public final class CauseLinks {
         if (named.isEmpty()) {
             return named;
         }
-        Life life = open.apply(alertId);
+        StoredAlert life = open.apply(alertId);
         Map<String, CauseLink> counted = new HashMap<>(4);
         named.forEach((id, link) -> {
-            Life cause = open.apply(id);
+            StoredAlert cause = open.apply(id);
             boolean isVoid = hasReportedAgain(cause)
                     || link.inhibition() && isExpiredSource(cause, life)
                     || link.notWithinPrometheus() && isFromPrometheus(life) && leadsToPrometheus(id)
@@ -61,7 +61,7 @@ public final class CauseLinks {
         return counted;
     }
 
-    private boolean isExpiredSource(Life source, Life target) {
+    private boolean isExpiredSource(StoredAlert source, StoredAlert target) {
         return source != null
                 && target != null
                 && (isEndedFlag(source, target)
@@ -69,7 +69,7 @@ public final class CauseLinks {
     }
 
     /** Whether a source is open only because it flaps, and is too mild to have called anybody in place of its target. */
-    private static boolean isEndedFlag(Life source, Life target) {
+    private static boolean isEndedFlag(StoredAlert source, StoredAlert target) {
         return source.tracking().history().flapsAndIsClear()
                 && source.alert().severity().compareTo(target.alert().severity()) < 0;
     }
@@ -77,7 +77,7 @@ public final class CauseLinks {
     /** Whether an alert is one of Prometheus, or a consequence of one by way of any others. */
     private boolean leadsToPrometheus(String alertId) {
         Set<String> seen = new HashSet<>();
-        Life life = open.apply(alertId);
+        StoredAlert life = open.apply(alertId);
         while (life != null && !isFromPrometheus(life)) {
             Alert alert = life.alert();
             String above = Suppression.isConsequence(alert)
@@ -89,16 +89,16 @@ public final class CauseLinks {
     }
 
     /** Whether an alert, which may be null, was sent by a monitoring system. */
-    public static boolean isFromPrometheus(Life life) {
+    public static boolean isFromPrometheus(StoredAlert life) {
         return life != null && Rules.wasSent(life.alert());
     }
 
-    private static boolean isOfWebhook(Life life) {
+    private static boolean isOfWebhook(StoredAlert life) {
         return life != null && WebhookAlert.is(life.alert());
     }
 
     /** Whether an alert, which may be null, is about a failed node that is back. */
-    public static boolean hasReportedAgain(Life life) {
+    public static boolean hasReportedAgain(StoredAlert life) {
         return life != null && FailedNode.hasReportedAgain(life.alert());
     }
 }

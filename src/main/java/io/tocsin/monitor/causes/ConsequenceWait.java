@@ -1,7 +1,6 @@
 package io.tocsin.monitor.causes;
 
-import io.tocsin.model.Because;
-import io.tocsin.model.Life;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
@@ -9,6 +8,7 @@ import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.evidence.AlertSenders;
 import io.tocsin.monitor.registry.EndedAlerts;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -49,7 +49,7 @@ public final class ConsequenceWait {
     }
 
     /** What suppresses a consequence whose cause has ended; null if nothing does. */
-    Suppression afterTheEnd(Life life, Instant now) {
+    Suppression afterTheEnd(StoredAlert life, Instant now) {
         Suppression before = life.alert().suppression();
         return before.waitAfter() == null
                 ? forReading(life, before, ended.normalSince(before.id()), now, now)
@@ -62,7 +62,7 @@ public final class ConsequenceWait {
      * @param held what makes the alert its consequence; it need not be one yet, as Prometheus may report an outage after its end
      * @param normalSince since when the readings of the cause are normal
      */
-    Suppression afterRecovery(Life life, Suppression held, Life cause, Instant normalSince, Instant now) {
+    Suppression afterRecovery(StoredAlert life, Suppression held, StoredAlert cause, Instant normalSince, Instant now) {
         // the wait counts from when a steady cause would have resolved, also for an alert that fires later
         Instant resolved =
                 Deadlines.earliest(normalSince.plus(cause.alert().symptom().quietFor()), now);
@@ -76,7 +76,7 @@ public final class ConsequenceWait {
      *
      * @param byReading whether a reading has just ended what made it the cause, such as a node that answers again
      */
-    Suppression afterParting(Life life, boolean byReading, Instant now) {
+    Suppression afterParting(StoredAlert life, boolean byReading, Instant now) {
         return forReading(life, life.alert().suppression(), byReading ? now : null, now, now);
     }
 
@@ -86,7 +86,8 @@ public final class ConsequenceWait {
      * @param normalSince from when a reading that is there already confirms it; null if any fresh one does
      * @param from when the wait begins, unless it is running
      */
-    private Suppression forReading(Life life, Suppression before, Instant normalSince, Instant from, Instant now) {
+    private Suppression forReading(
+            StoredAlert life, Suppression before, Instant normalSince, Instant from, Instant now) {
         if (life.tracking().normalSince() != null) {
             return before;
         }
@@ -107,7 +108,7 @@ public final class ConsequenceWait {
      *
      * @param from when it begins, unless it is running
      */
-    private static Suppression fixedWait(Life life, Suppression before, Instant from, Instant now) {
+    private static Suppression fixedWait(StoredAlert life, Suppression before, Instant from, Instant now) {
         if (life.tracking().normalSince() != null) {
             return before;
         }
@@ -116,11 +117,11 @@ public final class ConsequenceWait {
         return until.isAfter(now) || life.alert().stale() ? before.lasting(since, until) : null;
     }
 
-    private Instant endOfWait(Life life, Instant now) {
+    private Instant endOfWait(StoredAlert life, Instant now) {
         Suppression wait = life.alert().suppression();
         List<String> repeated = AlertEvidence.facts(life).stream()
                 .filter(Posting::isRepeated)
-                .map(Because::series)
+                .map(FactScope::seriesOf)
                 .toList();
         if (repeated.isEmpty()) {
             // the alert may have become critical meanwhile
@@ -139,24 +140,24 @@ public final class ConsequenceWait {
     }
 
     /** Whether the alert has waited for a reading, and none has come. */
-    boolean wasInVain(Life life) {
+    boolean wasInVain(StoredAlert life) {
         Suppression suppression = life.alert().suppression();
         return suppression.awaitsReading() && !evidence.confirmedSince(life, suppression.since(), Duration.ZERO);
     }
 
     /** How much older than its arrival the observation in a reading of the alert may be. */
-    private static Duration lag(Life life) {
+    private static Duration lag(StoredAlert life) {
         return AlertEvidence.facts(life).stream().anyMatch(Posting::isRepeated) ? SENDER_LAG : Duration.ZERO;
     }
 
-    private Duration longest(Life life) {
+    private Duration longest(StoredAlert life) {
         long period = evidence.ttl(life).toSeconds() / PERIODS_PER_TTL;
         long seconds = life.alert().stale() ? Math.max(period, defaultTtl.toSeconds()) : period;
         return Duration.ofSeconds(
                 Math.min(lag(life).toSeconds() + seconds, limit(life).toSeconds()));
     }
 
-    private static Duration limit(Life life) {
+    private static Duration limit(StoredAlert life) {
         return life.alert().severity() == Severity.CRITICAL ? LONGEST_IF_CRITICAL : LONGEST;
     }
 }

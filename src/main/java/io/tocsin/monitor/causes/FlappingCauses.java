@@ -1,9 +1,9 @@
 package io.tocsin.monitor.causes;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Life;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.evidence.AlertEvidence;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -29,7 +29,7 @@ import java.util.function.Predicate;
  */
 public final class FlappingCauses {
     private final Function<String, Set<String>> causes;
-    private final Function<String, Life> open;
+    private final Function<String, StoredAlert> open;
     private final AlertEvidence evidence;
 
     /**
@@ -38,7 +38,8 @@ public final class FlappingCauses {
      * @param causes the ids of the alerts that rules name as causes of an alert
      * @param open an open alert by its id; null if there is none
      */
-    public FlappingCauses(Function<String, Set<String>> causes, Function<String, Life> open, AlertEvidence evidence) {
+    public FlappingCauses(
+            Function<String, Set<String>> causes, Function<String, StoredAlert> open, AlertEvidence evidence) {
         this.causes = causes;
         this.open = open;
         this.evidence = evidence;
@@ -48,7 +49,7 @@ public final class FlappingCauses {
      * Since when the readings of an open alert are normal, if it counts as recovered; null if it does not. An alert in its resolve delay
      * counts if its own cause does, because a long delay may never run out between two outages.
      */
-    public Instant recoveredSince(Life cause, Instant now) {
+    public Instant recoveredSince(StoredAlert cause, Instant now) {
         Instant normalSince = cause.tracking().clearSince();
         if (hasRecovered(cause)) {
             return normalSince == null ? now : normalSince;
@@ -64,7 +65,7 @@ public final class FlappingCauses {
      * findings are asked, because the reading that brings a consequence back may bring the cause back too, and the consequence may be
      * looked at first.
      */
-    boolean hasRecovered(Life life) {
+    boolean hasRecovered(StoredAlert life) {
         return life.tracking().history().flapsAndIsClear() && (!isReturning(life) || isUnannounced(life));
     }
 
@@ -72,11 +73,11 @@ public final class FlappingCauses {
      * Whether a flapping alert counts as pending: the hold of its return is running, and no message stands for it. For example, a
      * database began to flap while its node was down, and the node is back. Nobody hears of the database before its hold is over.
      */
-    boolean countsAsPending(Life life) {
+    boolean countsAsPending(StoredAlert life) {
         return life.tracking().history().flapsAndIsClear() && isReturning(life) && isUnannounced(life);
     }
 
-    private boolean isReturning(Life life) {
+    private boolean isReturning(StoredAlert life) {
         return !life.alert().stale()
                 && !evidence.standing(life.alert().key()).stream()
                         .map(one -> one.finding().holdFor())
@@ -84,7 +85,7 @@ public final class FlappingCauses {
     }
 
     /** Whether an alert, or a cause above it, is still suppressed by a cause that has ended. */
-    private boolean isUnannounced(Life life) {
+    private boolean isUnannounced(StoredAlert life) {
         return anyInChain(
                 life,
                 life,
@@ -97,7 +98,7 @@ public final class FlappingCauses {
     }
 
     /** Whether the cause of an alert, or a cause above it, flaps and has been back to normal since it fired. */
-    boolean comesAndGoes(Life cause, Life consequence) {
+    boolean comesAndGoes(StoredAlert cause, StoredAlert consequence) {
         return anyInChain(
                 cause,
                 consequence,
@@ -108,17 +109,17 @@ public final class FlappingCauses {
     }
 
     /** Tests an alert and the causes above it that are at least as severe. A circle ends where it leads back to {@code start}. */
-    private boolean anyInChain(Life first, Life start, Predicate<Life> test) {
+    private boolean anyInChain(StoredAlert first, StoredAlert start, Predicate<StoredAlert> test) {
         Set<String> seen = new HashSet<>(Set.of(start.alert().id()));
         seen.add(first.alert().id());
-        Deque<Life> next = new ArrayDeque<>(List.of(first));
+        Deque<StoredAlert> next = new ArrayDeque<>(List.of(first));
         while (!next.isEmpty()) {
-            Life life = next.poll();
+            StoredAlert life = next.poll();
             if (test.test(life)) {
                 return true;
             }
             for (String id : above(life)) {
-                Life cause = open.apply(id);
+                StoredAlert cause = open.apply(id);
                 if (cause != null
                         && cause.alert().severity().compareTo(life.alert().severity()) >= 0
                         && seen.add(id)) {
@@ -133,7 +134,7 @@ public final class FlappingCauses {
      * The rules may name a cause that does not suppress the alert yet, and the one that does may be named no longer. An alert that has
      * notified people by itself is at the top of its chain.
      */
-    private Set<String> above(Life life) {
+    private Set<String> above(StoredAlert life) {
         Alert alert = life.alert();
         if (life.phase().mayNotify() && !life.tracking().heard().isEmpty()) {
             return Set.of();

@@ -1,11 +1,11 @@
 package io.tocsin.monitor.causes;
 
 import io.tocsin.evaluate.SessionView;
-import io.tocsin.model.Cause;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -38,7 +38,7 @@ public final class GuessAgenda implements AlertFollower {
     }
 
     @Override
-    public void changed(Decision.Changed change, Life stored, Cause cause, Instant now) {
+    public void changed(Decision.Changed change, StoredAlert stored, TransitionCause cause, Instant now) {
         changed(stored.alert().id());
     }
 
@@ -71,7 +71,7 @@ public final class GuessAgenda implements AlertFollower {
     }
 
     private boolean isHeldByGuess(String alertId) {
-        Life life = alerts.life(alertId);
+        StoredAlert life = alerts.life(alertId);
         return life != null
                 && life.alert().suppression() != null
                 && life.alert().suppression().likely();

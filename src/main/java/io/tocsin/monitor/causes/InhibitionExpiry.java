@@ -1,10 +1,10 @@
 package io.tocsin.monitor.causes;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Life;
 import io.tocsin.model.Posting;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.evidence.AlertEvidence;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -30,7 +30,7 @@ public final class InhibitionExpiry {
     }
 
     /** Whether a stale source no longer inhibits a target. If time may change the answer, the target becomes {@link #due}. */
-    boolean hasExpired(Life source, Life target, Instant now) {
+    boolean hasExpired(StoredAlert source, StoredAlert target, Instant now) {
         Alert alert = target.alert();
         if (alert.suppression() == null
                 && alert.firedAt() != null

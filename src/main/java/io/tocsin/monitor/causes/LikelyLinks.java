@@ -1,20 +1,20 @@
 package io.tocsin.monitor.causes;
 
+import io.tocsin.display.EffectsText;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.EffectsText;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.Tracking;
 import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.evidence.ProbePasses;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -40,7 +40,7 @@ public final class LikelyLinks {
     private static final Duration OUTLIVES = Duration.ofMinutes(1);
 
     private final SessionView session;
-    private final Function<String, Life> open;
+    private final Function<String, StoredAlert> open;
     private final CauseLinks links;
     private final CauseFinder certain;
     private final FlappingCauses flapping;
@@ -53,7 +53,7 @@ public final class LikelyLinks {
      */
     public LikelyLinks(
             SessionView session,
-            Function<String, Life> open,
+            Function<String, StoredAlert> open,
             CauseLinks links,
             CauseFinder certain,
             FlappingCauses flapping,
@@ -67,7 +67,7 @@ public final class LikelyLinks {
     }
 
     /** The open likely causes of an alert, those at the beginning of their chain first. */
-    public List<Life> causes(Life life) {
+    public List<StoredAlert> causes(StoredAlert life) {
         Set<String> ids = links.guesses(life.alert().id()).keySet();
         if (ids.isEmpty()) {
             return List.of();
@@ -80,7 +80,8 @@ public final class LikelyLinks {
                         && (passed == null
                                 || echoes(cause, life) && placeInChain(cause) == 0
                                 || !passed.isAfter(chainStoppedAt(cause).plus(OUTLIVES))))
-                .sorted(Comparator.comparing(this::placeInChain).thenComparing(Life::alert, CauseFinder.CAUSE_FIRST))
+                .sorted(Comparator.comparing(this::placeInChain)
+                        .thenComparing(StoredAlert::alert, CauseFinder.CAUSE_FIRST))
                 .toList();
     }
 
@@ -88,14 +89,14 @@ public final class LikelyLinks {
      * The {@link #causes} that messages name. If a standby and nginx have both stopped, and neither explains the other, the site is blamed
      * on nginx alone.
      */
-    public List<Life> blamed(Life life) {
+    public List<StoredAlert> blamed(StoredAlert life) {
         Map<String, Integer> layers =
                 session.concluded().stoppedLayers(life.alert().id());
-        List<Life> all = causes(life);
+        List<StoredAlert> all = causes(life);
         if (Set.copyOf(layers.values()).size() < 2) {
             return all;
         }
-        TreeMap<Integer, List<Life>> byLayer = all.stream()
+        TreeMap<Integer, List<StoredAlert>> byLayer = all.stream()
                 .filter(one -> !one.tracking().isNormal())
                 .collect(Collectors.groupingBy(
                         one -> layers.getOrDefault(one.alert().id(), 0), TreeMap::new, Collectors.toList()));
@@ -114,20 +115,20 @@ public final class LikelyLinks {
      * Whether a likely cause only says that the requests of a probed site fail. That is the same fault seen from inside, and its window
      * outlasts a short recovery of the site.
      */
-    public static boolean echoes(Life cause, Life consequence) {
+    public static boolean echoes(StoredAlert cause, StoredAlert consequence) {
         return EffectsText.isAboutAProbe(consequence.alert())
                 && cause.alert().alertType().endsWith("_http_errors");
     }
 
     /** Whether a likely cause of an alert has stopped by a fault of its own. */
-    public boolean hasStopped(Life cause, Life consequence) {
+    public boolean hasStopped(StoredAlert cause, StoredAlert consequence) {
         return session.concluded()
                 .stoppedLayers(consequence.alert().id())
                 .containsKey(cause.alert().id());
     }
 
     /** The open alerts of which one is a likely cause, in the order of their ids. */
-    public List<Life> consequences(Life cause) {
+    public List<StoredAlert> consequences(StoredAlert cause) {
         return session.concluded().likelyConsequences(cause.alert().id()).stream()
                 .sorted()
                 .map(open)
@@ -136,13 +137,13 @@ public final class LikelyLinks {
     }
 
     /** Whether one alert is a likely cause of another. */
-    public boolean explains(Life cause, Life consequence) {
+    public boolean explains(StoredAlert cause, StoredAlert consequence) {
         return causes(consequence).stream()
                 .anyMatch(one -> one.alert().id().equals(cause.alert().id()));
     }
 
     /** A number that is higher the further up its chain an alert is, as a site has more causes than its proxy. */
-    public int placeInChain(Life life) {
+    public int placeInChain(StoredAlert life) {
         return session.concluded().likelyLinks(life.alert().id()).size();
     }
 
@@ -150,7 +151,7 @@ public final class LikelyLinks {
      * The longest {@code @wait_after_cause} of the likely links of an alert; null if none has one. The errors of a proxy are the cause of a
      * failing site, and their window has to drain all the same, so such an alert also takes the wait of its consequences.
      */
-    public Duration waitAfterCause(Life life) {
+    public Duration waitAfterCause(StoredAlert life) {
         String id = life.alert().id();
         Stream<CauseLink> below = AlertEvidence.facts(life).stream().anyMatch(Statistics.class::isInstance)
                 ? session.concluded().likelyConsequences(id).stream()
@@ -164,13 +165,13 @@ public final class LikelyLinks {
     }
 
     /** When the first link of the chain that leads to an alert stopped working. */
-    private Instant chainStoppedAt(Life last) {
+    private Instant chainStoppedAt(StoredAlert last) {
         Instant first = stoppedAt(last);
         Set<String> seen = new HashSet<>(Set.of(last.alert().id()));
         Deque<String> next = new ArrayDeque<>(seen);
         while (!next.isEmpty()) {
             for (String id : session.concluded().likelyLinks(next.poll()).keySet()) {
-                Life cause = seen.add(id) ? open.apply(id) : null;
+                StoredAlert cause = seen.add(id) ? open.apply(id) : null;
                 if (cause != null) {
                     first = Deadlines.earliest(first, stoppedAt(cause));
                     next.add(id);
@@ -181,11 +182,11 @@ public final class LikelyLinks {
     }
 
     /** The alert about a disk may be days old, so its present severity counts, or a change of its subject such as {@code disk_filled}. */
-    private Instant stoppedAt(Life cause) {
+    private Instant stoppedAt(StoredAlert cause) {
         Alert alert = cause.alert();
         Instant severe = cause.tracking().holds().stream()
                 .filter(hold -> hold.severity().compareTo(alert.severity()) >= 0)
-                .map(Tracking.Hold::since)
+                .map(LifecycleState.Hold::since)
                 .max(Comparator.naturalOrder())
                 .orElse(alert.since());
         return Stream.ofNullable(alert.node())
@@ -199,16 +200,16 @@ public final class LikelyLinks {
     }
 
     /** The wait of an alert that has fired for a likely cause, for which people may soon be paged; null if it does not wait. */
-    Suppression awaited(Life life, Predicate<Alert> silenced, Instant now) {
+    Suppression awaited(StoredAlert life, Predicate<Alert> silenced, Instant now) {
         Alert alert = life.alert();
         if (life.link().follows() || CauseFinder.wasAnnounced(life, now)) {
             return null;
         }
-        Life awaited = null;
-        for (Life cause : blamed(life)) {
+        StoredAlert awaited = null;
+        for (StoredAlert cause : blamed(life)) {
             CauseChain chain = CauseChain.from(cause, open);
             if (chain.members().stream()
-                    .map(Life::alert)
+                    .map(StoredAlert::alert)
                     .anyMatch(one ->
                             one.id().equals(alert.id()) || silenced.test(one) || certain.isHiddenForEverybody(one))) {
                 continue;
@@ -238,7 +239,7 @@ public final class LikelyLinks {
     }
 
     /** Whether people may soon be paged for a cause, but are not yet. */
-    private boolean isComing(Life cause, Alert alert) {
+    private boolean isComing(StoredAlert cause, Alert alert) {
         if (cause.alert().state() == AlertState.PENDING
                 || isLessSevere(cause, alert)
                 || flapping.countsAsPending(cause)) {
@@ -251,12 +252,12 @@ public final class LikelyLinks {
     }
 
     /** Whether an alert has waited for a cause for which people are paged now. */
-    boolean hasWaitedFor(Life life) {
-        Life cause = open.apply(life.alert().suppression().id());
+    boolean hasWaitedFor(StoredAlert life) {
+        StoredAlert cause = open.apply(life.alert().suppression().id());
         return cause != null && !isComing(CauseChain.from(cause, open).top(), life.alert());
     }
 
-    private static boolean isLessSevere(Life cause, Alert alert) {
+    private static boolean isLessSevere(StoredAlert cause, Alert alert) {
         return cause.alert().severity().compareTo(alert.severity()) < 0;
     }
 
@@ -266,7 +267,7 @@ public final class LikelyLinks {
         Set<String> seen = new HashSet<>();
         Deque<String> next = new ArrayDeque<>(below(alert.id()));
         while (!next.isEmpty()) {
-            Life life = open.apply(next.poll());
+            StoredAlert life = open.apply(next.poll());
             Suppression held = life == null ? null : life.alert().suppression();
             if (held != null
                     && held.isByAlert()

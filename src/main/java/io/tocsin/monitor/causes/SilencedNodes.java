@@ -3,20 +3,20 @@ package io.tocsin.monitor.causes;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.evaluate.parse.CauseLink;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Silence;
 import io.tocsin.model.Source;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.evidence.InternalFindings;
 import io.tocsin.silence.MatcherSet;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,7 +40,7 @@ public final class SilencedNodes {
 
     private final RuleSession session;
     private final String cluster;
-    private final Function<AlertKey, Life> open;
+    private final Function<AlertKey, StoredAlert> open;
 
     /**
      * The nodes that alerts listed when they were restored, by id. The readings come back one by one, so until
@@ -59,13 +59,16 @@ public final class SilencedNodes {
      * @param open the open alert of a key; null if there is none
      */
     public SilencedNodes(
-            RuleSession session, SessionSettings settings, Function<AlertKey, Life> open, Collection<Life> stored) {
+            RuleSession session,
+            SessionSettings settings,
+            Function<AlertKey, StoredAlert> open,
+            Collection<StoredAlert> stored) {
         this.session = session;
         this.cluster = settings.cluster();
         this.open = open;
         this.restoredUntil = session.view().now().plus(settings.defaultTtl());
         stored.stream()
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .filter(alert -> alert.node() == null && !alert.namedNodes().isEmpty())
                 .forEach(alert -> restored.put(alert.id(), alert.namedNodes()));
     }
@@ -278,7 +281,7 @@ public final class SilencedNodes {
 
     /** The labels of the failure of a node as matchers see them, whether that alert is open or not. */
     private UnaryOperator<String> failure(AlertKey key, String node, Map<String, String> labels) {
-        Life life = open.apply(key);
+        StoredAlert life = open.apply(key);
         return SentLabels.ofOwnAlert(name -> switch (name) {
             case "alertname" -> key.alertType();
             case "cluster" -> cluster;

@@ -1,13 +1,13 @@
 package io.tocsin.monitor.causes;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Cause;
-import io.tocsin.model.Life;
-import io.tocsin.model.StateHistory;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.StateHistory;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 
 /** Finds what suppresses an alert: a silence or maintenance, else the alert that is its cause, else that it flaps. */
@@ -83,7 +83,7 @@ public final class SuppressionFinder {
      *
      * @param settled whether the rules have seen all changes of alerts; until then, the wait for a likely cause neither begins nor ends
      */
-    public Suppression find(Life life, Cause cause, boolean settled, Instant now) {
+    public Suppression find(StoredAlert life, TransitionCause cause, boolean settled, Instant now) {
         Suppression before = life.alert().suppression();
         // whatever has held back an alert that the guard has released may be wrong again
         boolean isReleased = life.link().released();
@@ -109,7 +109,7 @@ public final class SuppressionFinder {
         return isClear ? before : present;
     }
 
-    private Suppression byCause(Life life, Cause trigger, boolean settled, Instant now) {
+    private Suppression byCause(StoredAlert life, TransitionCause trigger, boolean settled, Instant now) {
         Suppression certain = causes.find(
                 life,
                 trigger,
@@ -128,7 +128,7 @@ public final class SuppressionFinder {
     }
 
     /** How the suppression of an alert has ended that {@link #find} finds no longer; null if it has waited for a likely cause that has fired. */
-    public Suppression.End end(Life life, Instant now) {
+    public Suppression.End end(StoredAlert life, Instant now) {
         Suppression before = life.alert().suppression();
         return switch (before.kind()) {
             case SILENCE, MAINTENANCE ->
@@ -140,11 +140,11 @@ public final class SuppressionFinder {
     }
 
     /** What suppresses an alert that flaps; null if it does not, or not any longer. */
-    private static Suppression flapping(Life life, Cause cause, Instant now) {
+    private static Suppression flapping(StoredAlert life, TransitionCause cause, Instant now) {
         StateHistory history = life.tracking().history();
         // without fresh readings it is unknown whether its state has lasted
         boolean goesOn = history.flaps()
-                && (cause == Cause.RESTORE
+                && (cause == TransitionCause.RESTORE
                         || life.alert().stale()
                         || life.tracking().clearSince() != null
                         || history.flapsAndIsClear()

@@ -2,9 +2,9 @@ package io.tocsin.monitor.coverage;
 
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.BoundedMap;
-import io.tocsin.model.Life;
-import io.tocsin.model.OutageResponse;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.OutageResponse;
+import io.tocsin.tracking.StoredAlert;
 import java.util.List;
 import java.util.Map;
 
@@ -13,19 +13,19 @@ import java.util.Map;
  * is lost again, it still covers only the servers that its author was shown.
  */
 public final class EndedPlaces {
-    private final Map<AlertKey, Life> byKey = BoundedMap.lastAdded(ClusterSnapshot.MAX_OUTAGES);
+    private final Map<AlertKey, StoredAlert> byKey = BoundedMap.lastAdded(ClusterSnapshot.MAX_OUTAGES);
 
     /**
      * For one cluster.
      *
      * @param resolved the last alerts of some keys, of any type
      */
-    public EndedPlaces(List<Life> resolved) {
+    public EndedPlaces(List<StoredAlert> resolved) {
         resolved.stream().filter(life -> SeveralNodes.isPlace(life.alert())).forEach(this::add);
     }
 
     /** Replaces what the earlier alert of the same place has left. */
-    void add(Life ended) {
+    void add(StoredAlert ended) {
         byKey.remove(ended.alert().key());
         if (ended.hasEndedUnderAResponse()) {
             byKey.put(ended.alert().key(), ended);
@@ -33,13 +33,13 @@ public final class EndedPlaces {
     }
 
     /** The record of a response, as an open alert has it or the one before it has left it; null if neither has one. */
-    OutageResponse response(Life place, String id) {
-        Life earlier = byKey.get(place.alert().key());
+    OutageResponse response(StoredAlert place, String id) {
+        StoredAlert earlier = byKey.get(place.alert().key());
         OutageResponse own = find(place, id);
         return own == null && earlier != null && OutageResponse.isOfASilence(id) ? find(earlier, id) : own;
     }
 
-    private static OutageResponse find(Life life, String id) {
+    private static OutageResponse find(StoredAlert life, String id) {
         return life.tracking().responses().stream()
                 .filter(one -> one.id().equals(id))
                 .findFirst()
@@ -47,7 +47,7 @@ public final class EndedPlaces {
     }
 
     /** A copy of these alerts, from which the constructor restores them. */
-    public List<Life> alerts() {
+    public List<StoredAlert> alerts() {
         return List.copyOf(byKey.values());
     }
 }

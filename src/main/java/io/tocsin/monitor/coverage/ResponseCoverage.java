@@ -1,12 +1,12 @@
 package io.tocsin.monitor.coverage;
 
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Severity;
-import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Source;
 import io.tocsin.silence.AccountScope;
+import io.tocsin.tracking.OutageResponse;
+import io.tocsin.tracking.ShownAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

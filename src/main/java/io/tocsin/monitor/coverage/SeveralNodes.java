@@ -1,36 +1,36 @@
 package io.tocsin.monitor.coverage;
 
+import io.tocsin.display.EffectsText;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowRouting;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Ack;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.BoundedMap;
-import io.tocsin.model.Cause;
-import io.tocsin.model.EffectsText;
 import io.tocsin.model.FailedNode;
 import io.tocsin.model.Incident;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
-import io.tocsin.model.Mentions;
 import io.tocsin.model.Outage;
-import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Rules;
-import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
-import io.tocsin.model.ShownAlert;
-import io.tocsin.model.Silence;
 import io.tocsin.model.Source;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.Tracking;
 import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.silence.MatcherSet;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.MentionedAlerts;
+import io.tocsin.tracking.OutageResponse;
+import io.tocsin.tracking.ShownAlert;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -64,7 +64,7 @@ public final class SeveralNodes implements AlertFollower {
     private final SessionView session;
     private final Supplier<SilenceIndex> silences;
     private final Function<Alert, OutageResponse.Routing> routing;
-    private final BiFunction<Life, Life, Set<Ack>> teamAcks;
+    private final BiFunction<StoredAlert, StoredAlert, Set<Ack>> teamAcks;
     private final EndedPlaces ended;
 
     /**
@@ -85,7 +85,7 @@ public final class SeveralNodes implements AlertFollower {
             SessionView session,
             Supplier<SilenceIndex> silences,
             Function<Alert, OutageResponse.Routing> routing,
-            BiFunction<Life, Life, Set<Ack>> teamAcks,
+            BiFunction<StoredAlert, StoredAlert, Set<Ack>> teamAcks,
             EndedPlaces ended) {
         this.ended = ended;
         this.alerts = alerts;
@@ -112,7 +112,7 @@ public final class SeveralNodes implements AlertFollower {
     }
 
     /** Whether a cause may hold back an alert that the rules name as its certain consequence. */
-    public boolean mayHide(Life cause, Life life, Instant now) {
+    public boolean mayHide(StoredAlert cause, StoredAlert life, Instant now) {
         Alert alert = life.alert();
         if (Outage.isAbout(alert) && isPlace(cause.alert())) {
             return severalAbove(cause).allMatch(one -> mayHideOutage(one, life, now));
@@ -137,7 +137,7 @@ public final class SeveralNodes implements AlertFollower {
     }
 
     /** A second wave is a second outage, also where its switch has explained it and is itself held back by the first one. */
-    private boolean mayHideOutage(Life above, Life outage, Instant now) {
+    private boolean mayHideOutage(StoredAlert above, StoredAlert outage, Instant now) {
         if (!above.tracking().responses().isEmpty()) {
             return criticalLosses(outage.alert()).allMatch(loss -> isCoveredByAllResponses(loss, above, outage, now));
         }
@@ -145,11 +145,11 @@ public final class SeveralNodes implements AlertFollower {
     }
 
     /** A cause and the alerts about several nodes above it. A rack may itself be held back by an outage to which somebody has responded. */
-    private Stream<Life> severalAbove(Life cause) {
+    private Stream<StoredAlert> severalAbove(StoredAlert cause) {
         return CauseChain.from(cause, alerts::life).members().stream().filter(one -> isAboutSeveral(one.alert()));
     }
 
-    private Stream<Life> criticalLosses(Alert outage) {
+    private Stream<StoredAlert> criticalLosses(Alert outage) {
         return outage.namedNodes().stream()
                 .flatMap(node -> session.alertsAbout(node).stream())
                 .map(alerts::life)
@@ -166,19 +166,19 @@ public final class SeveralNodes implements AlertFollower {
     }
 
     /** A switch that an outage takes in has no page of its own, so its five minutes must not be added to those of the outage. */
-    private boolean isInEachWave(Alert alert, Life cause) {
+    private boolean isInEachWave(Alert alert, StoredAlert cause) {
         return isInWave(alert, cause)
                 && severalAbove(cause)
                         .filter(one -> Outage.isAbout(one.alert()))
                         .allMatch(one -> isInWave(alert, one));
     }
 
-    private static boolean isInWave(Alert alert, Life cause) {
+    private static boolean isInWave(Alert alert, StoredAlert cause) {
         return cause.alert().firedAt() == null || !alert.since().isAfter(waveEnd(cause));
     }
 
     /** @param direct the alert that would hold it back, which is the answered one or lies below that */
-    private boolean isCoveredByAllResponses(Life life, Life answered, Life direct, Instant now) {
+    private boolean isCoveredByAllResponses(StoredAlert life, StoredAlert answered, StoredAlert direct, Instant now) {
         Alert alert = life.alert();
         Set<String> holding = responseIds(answered, teamAcks.apply(answered, life).stream(), now);
         if (holding.isEmpty()) {
@@ -217,27 +217,27 @@ public final class SeveralNodes implements AlertFollower {
     }
 
     /** When the present wave began, in whole seconds. An alert that flaps has a new one with each return. */
-    private static Instant waveOf(Life cause) {
+    private static Instant waveOf(StoredAlert cause) {
         Instant began = Outage.isAbout(cause.alert())
                 ? Outage.beganOf(cause.alert())
                 : cause.tracking().holds().stream()
-                        .map(Tracking.Hold::since)
+                        .map(LifecycleState.Hold::since)
                         .min(Comparator.naturalOrder())
                         .orElse(cause.alert().since());
         return began.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private static Instant waveEnd(Life cause) {
+    private static Instant waveEnd(StoredAlert cause) {
         Instant fired = cause.alert().firedAt();
         return (waveOf(cause).isAfter(fired) ? waveOf(cause) : fired).plus(Incident.ONE_OUTAGE);
     }
 
-    private static boolean wasCounted(Life consequence, Life cause) {
+    private static boolean wasCounted(StoredAlert consequence, StoredAlert cause) {
         return cause.tracking().group().mentions().messages().values().stream()
                 .anyMatch(at -> !at.isBefore(consequence.alert().firedAt().truncatedTo(ChronoUnit.MICROS)));
     }
 
-    private static boolean isHeldBy(Alert alert, Life cause) {
+    private static boolean isHeldBy(Alert alert, StoredAlert cause) {
         return Suppression.isConsequence(alert)
                 && alert.suppression().id().equals(cause.alert().id());
     }
@@ -249,7 +249,7 @@ public final class SeveralNodes implements AlertFollower {
     }
 
     /** Those of its own acknowledgement, of some of its teams, and of the silence that holds it back if that was made from it. */
-    private Set<String> responseIds(Life cause, Stream<Ack> ofTeams, Instant now) {
+    private Set<String> responseIds(StoredAlert cause, Stream<Ack> ofTeams, Instant now) {
         Set<String> ids = new TreeSet<>();
         Stream.concat(Stream.ofNullable(cause.alert().ack()), ofTeams)
                 .forEach(ack -> ids.add(OutageResponse.idOfAck(ack.by())));
@@ -261,7 +261,7 @@ public final class SeveralNodes implements AlertFollower {
      * The silence that holds a cause back, if that was made from it or from an earlier alert of its key; otherwise null. One that names
      * a rack before it is lost announces work there, and covers all of it.
      */
-    private Silence silenceMadeFrom(Life life, Instant now) {
+    private Silence silenceMadeFrom(StoredAlert life, Instant now) {
         Alert cause = life.alert();
         return !isSilenced(cause)
                 ? null
@@ -275,7 +275,7 @@ public final class SeveralNodes implements AlertFollower {
 
     /** Has the resolution of a place name what still fails there and may not page again: its lost nodes, and acknowledged consequences. */
     @Override
-    public Life ending(Life life, Instant now) {
+    public StoredAlert ending(StoredAlert life, Instant now) {
         Alert place = life.alert();
         if (!isPlace(place) || place.firedAt() == null) {
             return life;
@@ -286,7 +286,7 @@ public final class SeveralNodes implements AlertFollower {
         List<Alert> failing = ids.stream()
                 .map(alerts::life)
                 .filter(one -> one != null && !one.tracking().isNormal())
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .filter(one -> one.severity() == Severity.CRITICAL && one.state() != AlertState.PENDING)
                 .filter(one -> isLoss(one)
                         ? !FailedNode.hasReportedAgain(one) && !pagesAfter(one, life)
@@ -299,7 +299,7 @@ public final class SeveralNodes implements AlertFollower {
     }
 
     /** Whether only a place holds an alert back. Many servers are merely not due to report yet when it ends, and the others page then. */
-    private boolean pagesAfter(Alert alert, Life place) {
+    private boolean pagesAfter(Alert alert, StoredAlert place) {
         return !alert.acknowledged()
                 && isHeldBy(alert, place)
                 // those whose hours have ended would not get that page
@@ -309,8 +309,8 @@ public final class SeveralNodes implements AlertFollower {
     }
 
     /** Whether a row has stopped applying to an alert, or hours have brought one, which may have replaced the default routing. */
-    private boolean hasChangedItsRoute(Life life) {
-        Schedule schedule = life.tracking().schedule();
+    private boolean hasChangedItsRoute(StoredAlert life) {
+        EscalationSchedule schedule = life.tracking().schedule();
         return !schedule.left().isEmpty()
                 || session.concluded().targets(life.alert().id()).stream()
                         .filter(target -> target.delay().isZero())
@@ -321,11 +321,11 @@ public final class SeveralNodes implements AlertFollower {
 
     /** Records the responses to a place that are new, and forgets those that have ended. */
     @Override
-    public void changed(Decision.Changed changed, Life stored, Cause trigger, Instant now) {
+    public void changed(Decision.Changed changed, StoredAlert stored, TransitionCause trigger, Instant now) {
         if (isPlace(stored.alert()) && !stored.alert().open() && stored.alert().firedAt() != null) {
             ended.add(stored);
         }
-        Life cause = isPlace(stored.alert()) ? alerts.life(stored.alert().id()) : null;
+        StoredAlert cause = isPlace(stored.alert()) ? alerts.life(stored.alert().id()) : null;
         if (cause == null || cause.alert().state() == AlertState.PENDING) {
             return;
         }
@@ -356,7 +356,7 @@ public final class SeveralNodes implements AlertFollower {
      * @param shownAt the time of the message to which the person has responded; null for the latest one
      */
     public void acknowledged(String alertId, String by, AccountScope scope, String via, Instant shownAt) {
-        Life cause = alerts.life(alertId);
+        StoredAlert cause = alerts.life(alertId);
         if (cause == null || !isPlace(cause.alert())) {
             return;
         }
@@ -367,9 +367,10 @@ public final class SeveralNodes implements AlertFollower {
         store(cause, responses);
     }
 
-    private void store(Life cause, List<OutageResponse> responses) {
+    private void store(StoredAlert cause, List<OutageResponse> responses) {
         if (!responses.equals(cause.tracking().responses())) {
-            alerts.replaceAndStore(new Life(cause.alert(), cause.tracking().withResponses(responses), cause.because()));
+            alerts.replaceAndStore(
+                    new StoredAlert(cause.alert(), cause.tracking().withResponses(responses), cause.because()));
         }
     }
 
@@ -378,7 +379,7 @@ public final class SeveralNodes implements AlertFollower {
      *
      * @param until only what had begun by then
      */
-    public List<ShownAlert> named(Life cause, Instant until) {
+    public List<ShownAlert> named(StoredAlert cause, Instant until) {
         Alert alert = cause.alert();
         if (!isAboutSeveral(alert)) {
             return List.of();
@@ -405,8 +406,8 @@ public final class SeveralNodes implements AlertFollower {
      * @param via the receiver in whose message the response was given; null for none
      * @param shownAt the time of the last message that counts; null for the latest one
      */
-    public Set<ShownAlert> shown(Life cause, String via, Instant shownAt) {
-        Mentions mentions = cause.tracking().group().mentions();
+    public Set<ShownAlert> shown(StoredAlert cause, String via, Instant shownAt) {
+        MentionedAlerts mentions = cause.tracking().group().mentions();
         Instant until = Objects.requireNonNullElse(shownAt, Instant.MAX);
         Set<ShownAlert> shown =
                 mentions.shown(via != null && mentions.messages().containsKey(via) ? via : null, until);
@@ -419,7 +420,7 @@ public final class SeveralNodes implements AlertFollower {
     }
 
     private OutageResponse given(
-            String id, Life cause, List<List<LabelMatcher>> matchers, String via, Instant shownAt) {
+            String id, StoredAlert cause, List<List<LabelMatcher>> matchers, String via, Instant shownAt) {
         Set<ShownAlert> shown = shown(cause, via, shownAt);
         Set<OutageResponse.Routing> routings = new HashSet<>(Set.of(routing.apply(cause.alert())));
         heldBelow(cause.alert().id()).stream()
@@ -438,7 +439,7 @@ public final class SeveralNodes implements AlertFollower {
      */
     public List<ShownAlert> stillAnswering(Instant shownAt) {
         return alerts.openLives().stream()
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .filter(alert -> alert.alertType().equals(ResponseCoverage.SILENT) && alert.node() != null)
                 .filter(alert -> {
                     Source source = session.sources().node(alert.node());
@@ -469,7 +470,7 @@ public final class SeveralNodes implements AlertFollower {
     private List<Alert> heldBelow(String causeId) {
         // by their suppressions, as after a restart the rules name some causes again only when readings are back
         Map<String, List<Alert>> byCause = alerts.openLives().stream()
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .filter(Suppression::isConsequence)
                 .collect(Collectors.groupingBy(one -> one.suppression().id()));
         List<Alert> held = new ArrayList<>();

@@ -1,11 +1,10 @@
 package io.tocsin.monitor.earlier;
 
-import io.tocsin.model.Because;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.ExternalAlert;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LatencyMetric;
-import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.PerformanceAnalysis;
@@ -14,6 +13,8 @@ import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Source;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Trend;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -69,8 +70,8 @@ public final class LegacySubject {
     }
 
     /** The reasons of an alert, except those on a trend that has another key today: the finding on it replaces them. */
-    public static List<Because> withoutTrends(Life life, Object fact) {
-        String series = Because.series(fact);
+    public static List<StoredFinding> withoutTrends(StoredAlert life, Object fact) {
+        String series = FactScope.seriesOf(fact);
         return life.because().stream()
                 .filter(because ->
                         series == null || because.facts().stream().noneMatch(other -> isFormerTrend(other, series)))
@@ -78,14 +79,14 @@ public final class LegacySubject {
     }
 
     /** Whether a reason that version 0.1.0 stored is about the series or source of a fact. */
-    public static boolean reads(Because because, Object fact) {
-        String series = Because.series(fact);
+    public static boolean reads(StoredFinding because, Object fact) {
+        String series = FactScope.seriesOf(fact);
         return because.facts().stream()
                 .anyMatch(other -> series == null
                         ? other instanceof Source source
                                 && fact instanceof Source now
                                 && now.name().equals(source.name())
-                        : series.equals(Because.series(other)) || isFormerTrend(other, series));
+                        : series.equals(FactScope.seriesOf(other)) || isFormerTrend(other, series));
     }
 
     /** Whether a fact is a trend that version 0.1.0 stored, which had no type, of a series that has labels in its key today. */

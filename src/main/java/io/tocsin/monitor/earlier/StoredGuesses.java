@@ -1,17 +1,17 @@
 package io.tocsin.monitor.earlier;
 
+import io.tocsin.display.EffectsText;
 import io.tocsin.model.Ack;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertNames;
-import io.tocsin.model.EffectsText;
 import io.tocsin.model.GroupLink;
-import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
-import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.alert.CauseChain;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.ShownAlert;
+import io.tocsin.tracking.StoredAlert;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,16 +24,16 @@ public final class StoredGuesses {
     private StoredGuesses() {}
 
     /** The same open alerts, in the same order. */
-    public static List<Life> asGroups(List<Life> open) {
-        if (open.stream().map(Life::alert).noneMatch(Suppression::isLikelyConsequence)) {
+    public static List<StoredAlert> asGroups(List<StoredAlert> open) {
+        if (open.stream().map(StoredAlert::alert).noneMatch(Suppression::isLikelyConsequence)) {
             return open;
         }
-        Map<String, Life> stored = new LinkedHashMap<>();
+        Map<String, StoredAlert> stored = new LinkedHashMap<>();
         open.forEach(life -> stored.put(life.alert().id(), life));
-        Map<String, Life> converted = new LinkedHashMap<>(stored);
-        for (Life life : open) {
+        Map<String, StoredAlert> converted = new LinkedHashMap<>(stored);
+        for (StoredAlert life : open) {
             if (Suppression.isLikelyConsequence(life.alert())) {
-                Life top = CauseChain.from(life, stored::get).top();
+                StoredAlert top = CauseChain.from(life, stored::get).top();
                 converted.put(life.alert().id(), following(life, top == life ? null : top));
                 converted.computeIfPresent(
                         top.alert().id(), (id, leader) -> top == life ? leader : naming(leader, life.alert()));
@@ -43,7 +43,7 @@ public final class StoredGuesses {
     }
 
     /** @param leader null if the cause has resolved */
-    private static Life following(Life life, Life leader) {
+    private static StoredAlert following(StoredAlert life, StoredAlert leader) {
         Alert alert = life.alert();
         Suppression held = alert.suppression();
         String leaderId = leader == null ? held.id() : leader.alert().id();
@@ -72,7 +72,7 @@ public final class StoredGuesses {
     }
 
     /** That of the whole cause, or of the team for which the alert stands, or of all its teams; null if there is none. */
-    private static Ack ackFor(Alert alert, Life cause) {
+    private static Ack ackFor(Alert alert, StoredAlert cause) {
         List<AffectedTeam> teams = cause.tracking().affected().stream()
                 .filter(AffectedTeam::running)
                 .toList();
@@ -88,7 +88,7 @@ public final class StoredGuesses {
                         .orElse(null);
     }
 
-    private static Life naming(Life leader, Alert follower) {
+    private static StoredAlert naming(StoredAlert leader, Alert follower) {
         GroupState state = leader.tracking().group();
         return leader.with(state.with(state.mentions()
                 .after(

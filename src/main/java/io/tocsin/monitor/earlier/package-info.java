@@ -1,6 +1,7 @@
 /**
- * Reads the open alerts that earlier releases have stored, so that they go on and page nobody again. Users may upgrade from any release,
- * so these classes stay. This package may import only {@code model} and {@code monitor.alert}.
+ * Reads the open alerts that earlier releases have stored, so that they go on and page nobody again. Users may upgrade
+ * from any release, so these classes stay. This package may import only {@code model}, {@code tracking},
+ * {@code display} and {@code monitor.alert}.
  *
  * <ul>
  *   <li>{@link LegacySubject} knows the subjects under which 0.1.0 opened alerts.

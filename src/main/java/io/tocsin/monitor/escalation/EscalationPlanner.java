@@ -4,16 +4,16 @@ import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowSchedules;
 import io.tocsin.evaluate.routes.RowTarget;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Escalation;
-import io.tocsin.model.Life;
-import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.AccountScope;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,12 +70,12 @@ public final class EscalationPlanner {
      * @param normal whether its problem is gone at present
      */
     public record Progress(
-            Life life,
+            StoredAlert life,
             List<RowTarget> rows,
             boolean byRules,
             int level,
             Instant levelSince,
-            Schedule schedule,
+            EscalationSchedule schedule,
             Set<String> escalatedTo,
             boolean normal) {
         /** The alert of {@link #life}. */
@@ -137,7 +137,7 @@ public final class EscalationPlanner {
     }
 
     /** The progress of an alert's own route. */
-    public Progress of(Life life) {
+    public Progress of(StoredAlert life) {
         Alert alert = life.alert();
         return new Progress(
                 life,
@@ -151,8 +151,8 @@ public final class EscalationPlanner {
     }
 
     /** The schedule of a route for the rows that apply now; the same object if it has them already. */
-    public Schedule follow(Progress route, Instant now) {
-        Schedule schedule = route.schedule;
+    public EscalationSchedule follow(Progress route, Instant now) {
+        EscalationSchedule schedule = route.schedule;
         if (route.rows.isEmpty() && schedule.rows().isEmpty()) {
             return schedule;
         }
@@ -166,9 +166,9 @@ public final class EscalationPlanner {
     }
 
     /** The same for an alert's own route. A row that an affected team had until now does not repeat what it has sent there. */
-    public Schedule follow(Life life, Instant now) {
+    public EscalationSchedule follow(StoredAlert life, Instant now) {
         Progress own = of(life);
-        Schedule after = follow(own, now);
+        EscalationSchedule after = follow(own, now);
         if (after == own.schedule && life.resumedAt(now)) {
             return afterGap(after, own.alert(), now);
         }
@@ -196,7 +196,7 @@ public final class EscalationPlanner {
     }
 
     /** As {@link RowSchedules#afterGap}. */
-    public Schedule afterGap(Schedule schedule, Alert alert, Instant now) {
+    public EscalationSchedule afterGap(EscalationSchedule schedule, Alert alert, Instant now) {
         return rowSchedules(null).afterGap(schedule, alert, now);
     }
 
@@ -382,7 +382,7 @@ public final class EscalationPlanner {
     /** A site may have a ladder of its own beside a row with {@code never}. The steps of rules use up none of its levels either. */
     private boolean climbsLadder(Progress route) {
         return session.concluded().keepsShippedEscalation(route.alert().id())
-                || route.schedule.rows().stream().anyMatch(Schedule.Row::isOfRule)
+                || route.schedule.rows().stream().anyMatch(EscalationSchedule.Row::isOfRule)
                         && route.rows.stream()
                                 .allMatch(row -> row.ofRule() || row.steps().isEmpty());
     }
@@ -432,7 +432,7 @@ public final class EscalationPlanner {
         return notifying.stream()
                 .map(row -> route.schedule.row(row.key()))
                 .filter(Objects::nonNull)
-                .map(Schedule.Row::since)
+                .map(EscalationSchedule.Row::since)
                 .min(Instant::compareTo)
                 .orElse(null);
     }
@@ -451,7 +451,7 @@ public final class EscalationPlanner {
     }
 
     private Level level(Progress route, List<Candidate> due, Instant since, boolean early, String by, Instant now) {
-        List<Schedule.Row> rows = new ArrayList<>(route.schedule.rows());
+        List<EscalationSchedule.Row> rows = new ArrayList<>(route.schedule.rows());
         for (Candidate one : due) {
             if (one.step != null) {
                 rows.set(
@@ -459,17 +459,17 @@ public final class EscalationPlanner {
                         one.step.row().done(one.step.afterMillis(), now));
             }
         }
-        Schedule after = route.schedule.withRows(rows);
+        EscalationSchedule after = route.schedule.withRows(rows);
         if (after.origin() == null && route.level == 0) {
             after = after.withOrigin(route.levelSince);
         }
-        Schedule.Ladder ladder = after.ladder();
+        EscalationSchedule.Ladder ladder = after.ladder();
         boolean onlyRows = due.stream().allMatch(one -> one.step != null || one.rule.equals(NO_RULE));
         after = after.with(
                 onlyRows || !climbsLadder(route)
-                        ? new Schedule.Ladder(
+                        ? new EscalationSchedule.Ladder(
                                 ladder.behind() + 1, ladder.since() == null ? route.levelSince : ladder.since())
-                        : new Schedule.Ladder(ladder.behind(), ladderSince(route, due, since, now)));
+                        : new EscalationSchedule.Ladder(ladder.behind(), ladderSince(route, due, since, now)));
         Map<Escalation, String> rules = rules(due);
         for (Escalation one : rules.keySet()) {
             after = after.escalatedTo(one.to(), now);

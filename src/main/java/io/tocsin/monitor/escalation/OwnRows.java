@@ -4,8 +4,8 @@ import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
-import io.tocsin.model.Schedule;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.StoredAlert;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  *
  * @param dependents gives the open alerts that follow one, among others
  */
-public record OwnRows(SessionView session, Function<String, List<Life>> dependents) {
+public record OwnRows(SessionView session, Function<String, List<StoredAlert>> dependents) {
     /** The rows of tables come first. A pending alert has none of either kind. */
-    List<RowTarget> of(Life life) {
+    List<RowTarget> of(StoredAlert life) {
         AlertConclusions concluded = session.concluded();
         String id = life.alert().id();
         if (!concluded.hasSteps() || life.alert().state() == AlertState.PENDING) {
@@ -32,14 +32,14 @@ public record OwnRows(SessionView session, Function<String, List<Life>> dependen
     }
 
     /** Whether a follower has a step that is not yet in the schedule of its leader. */
-    public boolean addsStepTo(Life leader, Life follower) {
-        Schedule schedule = leader.tracking().schedule();
+    public boolean addsStepTo(StoredAlert leader, StoredAlert follower) {
+        EscalationSchedule schedule = leader.tracking().schedule();
         return leftToLeader(follower)
                 .map(step -> schedule.row(step.key()))
                 .anyMatch(row -> row == null || row.names().isEmpty());
     }
 
-    private Stream<RowTarget> leftToLeader(Life follower) {
+    private Stream<RowTarget> leftToLeader(StoredAlert follower) {
         boolean waits = follower.tracking().group().paused()
                 && follower.alert().state() == AlertState.FIRING
                 && !follower.tracking().isNormal();

@@ -1,10 +1,10 @@
 package io.tocsin.monitor.escalation;
 
-import io.tocsin.model.Life;
-import io.tocsin.model.Paging;
 import io.tocsin.monitor.plan.DuePages;
 import io.tocsin.monitor.plan.StandIns;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Set;
@@ -29,15 +29,15 @@ public final class PagingReview {
     }
 
     /** Notes that an alert, its routes or its people may have changed. */
-    public void changed(Life life) {
+    public void changed(StoredAlert life) {
         if (life != null && (StandIns.concern(life, recipients.get()) || DuePages.concern(life))) {
             changed.add(life.alert().id());
         }
     }
 
     /** Takes note of the notifications that wait for the people of an alert. */
-    public void planned(Life life, Instant now) {
-        for (Paging.Wait wait : life.tracking().paging().waiting().values()) {
+    public void planned(StoredAlert life, Instant now) {
+        for (PagingState.Wait wait : life.tracking().paging().waiting().values()) {
             lastDue = lastDue == null || wait.due().isAfter(lastDue) ? wait.due() : lastDue;
             if (scheduleOf != recipients.get() || !handOver.isAfter(now)) {
                 scheduleOf = recipients.get();
@@ -52,7 +52,7 @@ public final class PagingReview {
     }
 
     /** Has the alerts with waiting notifications looked at, if a hand-over has come. */
-    public void runDeadlines(Collection<Life> open, Instant now) {
+    public void runDeadlines(Collection<StoredAlert> open, Instant now) {
         if (nextDue() != null && !nextDue().isAfter(now)) {
             lastDue = null;
             open.stream()

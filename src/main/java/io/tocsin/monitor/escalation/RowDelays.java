@@ -5,12 +5,12 @@ import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowSchedules;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Schedule;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.plan.UnannouncedEnds;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Applies the column {@code delay}: while a row {@linkplain Schedule.Row#waits waits}, its receivers are not among the routes of the
+ * Applies the column {@code delay}: while a row {@linkplain EscalationSchedule.Row#waits waits}, its receivers are not among the routes of the
  * alert. Nothing is queued for them meanwhile, so nothing has to be taken back if the alert ends or is suppressed. The log does not
  * wait, and neither does a receiver that knows the alert already.
  */
@@ -37,7 +37,7 @@ public final class RowDelays {
     }
 
     /** The names that the rules and rows route an alert to, without those that still wait. */
-    public Set<String> routes(Life life) {
+    public Set<String> routes(StoredAlert life) {
         String id = life.alert().id();
         Set<String> waiting = new HashSet<>();
         for (RowTarget row : session.concluded().targets(id)) {
@@ -61,11 +61,11 @@ public final class RowDelays {
      * Whether the delay of a row still holds an alert back. A row that the schedule does not have yet is judged by the age of the alert, as
      * after its receiver was renamed.
      */
-    public boolean waits(RowTarget row, Life life) {
+    public boolean waits(RowTarget row, StoredAlert life) {
         if (row.delay().isZero()) {
             return false;
         }
-        Schedule.Row progress = life.tracking().schedule().row(row.key());
+        EscalationSchedule.Row progress = life.tracking().schedule().row(row.key());
         if (progress != null) {
             return progress.waits();
         }
@@ -75,18 +75,18 @@ public final class RowDelays {
                         .isAfter(session.now());
     }
 
-    private boolean knows(String name, Life life) {
+    private boolean knows(String name, StoredAlert life) {
         Set<String> heard = life.tracking().heard();
         return heard.contains(name)
                 || !Collections.disjoint(heard, recipients.get().withoutPeople(life.alert(), List.of(name)));
     }
 
     /** When the delay of each row ends that holds receivers back, by the name of the row. */
-    public Map<String, Instant> until(Life life) {
+    public Map<String, Instant> until(StoredAlert life) {
         Map<String, Instant> until = new HashMap<>();
         Set<String> notified = routes(life);
         for (RowTarget row : session.concluded().targets(life.alert().id())) {
-            Schedule.Row progress = life.tracking().schedule().row(row.key());
+            EscalationSchedule.Row progress = life.tracking().schedule().row(row.key());
             if (progress != null && progress.waits() && !notified.containsAll(row.receivers())) {
                 until.put(row.rule(), progress.since());
             }
@@ -95,7 +95,7 @@ public final class RowDelays {
     }
 
     /** Whether an alert has receivers that wait, and no other one but the log. */
-    public boolean holdsAll(Life life) {
+    public boolean holdsAll(StoredAlert life) {
         Set<String> routes = routes(life);
         return routes.stream().allMatch(RowRouting.LOG::equals)
                 && !routes.equals(session.concluded().routes(life.alert().id()));
@@ -110,7 +110,7 @@ public final class RowDelays {
     }
 
     /** What the history of an alert says when a new schedule ends delays; null if no one is notified because of that. */
-    public String ended(Life before, Life after) {
+    public String ended(StoredAlert before, StoredAlert after) {
         if (after.alert().state() != AlertState.FIRING
                 || !after.phase().mayNotifyChanges()
                 || before.tracking().schedule().delayEnd() == null) {
@@ -129,14 +129,14 @@ public final class RowDelays {
     }
 
     /** The skipped notifications that tell the history who was not notified of an alert because it has ended during a delay. */
-    public List<Notification> skipped(Life resolved, Instant now) {
+    public List<Notification> skipped(StoredAlert resolved, Instant now) {
         if (resolved.alert().suppression() != null
                 || resolved.tracking().schedule().delayEnd() == null) {
             return List.of();
         }
         Set<String> names = new HashSet<>();
         resolved.tracking().schedule().rows().stream()
-                .filter(Schedule.Row::waits)
+                .filter(EscalationSchedule.Row::waits)
                 .forEach(row -> names.addAll(row.names()));
         Set<String> receivers =
                 new TreeSet<>(recipients.get().of(resolved.alert(), names, now).keySet());

@@ -1,7 +1,7 @@
 package io.tocsin.monitor.escalation;
 
-import io.tocsin.model.AffectedTeam;
-import io.tocsin.model.Schedule;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.EscalationSchedule;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,7 +16,7 @@ import java.util.Objects;
  * @param levelSince when that level was reached
  * @param schedule the progress of its rows
  */
-public record StepProgress(int level, Instant levelSince, Schedule schedule) {
+public record StepProgress(int level, Instant levelSince, EscalationSchedule schedule) {
     /** That of an affected team. */
     public static StepProgress of(AffectedTeam team) {
         return new StepProgress(team.level(), team.levelSince(), team.schedule());
@@ -32,7 +32,7 @@ public record StepProgress(int level, Instant levelSince, Schedule schedule) {
      * step that either has taken is done, and the names that either has reached stay reached.
      */
     public StepProgress atLeast(StepProgress other) {
-        Schedule both = schedule.withOrigin(earlier(origin(), other.origin()))
+        EscalationSchedule both = schedule.withOrigin(earlier(origin(), other.origin()))
                 .with(schedule.ends().atLeast(other.schedule.ends()))
                 .withRows(schedule.rows().stream()
                         .map(row -> further(row, other.schedule.row(row.key())))
@@ -50,7 +50,7 @@ public record StepProgress(int level, Instant levelSince, Schedule schedule) {
                         .thenComparing(StepProgress::ladderSince, Comparator.reverseOrder()));
         Instant since = onLadder.ladderSince().equals(reached) ? null : onLadder.ladderSince();
         return new StepProgress(
-                higher, reached, both.with(new Schedule.Ladder(higher - onLadder.ladderLevel(), since)));
+                higher, reached, both.with(new EscalationSchedule.Ladder(higher - onLadder.ladderLevel(), since)));
     }
 
     private int ladderLevel() {
@@ -61,10 +61,10 @@ public record StepProgress(int level, Instant levelSince, Schedule schedule) {
         return Objects.requireNonNullElse(schedule.ladder().since(), levelSince);
     }
 
-    private static Schedule.Row further(Schedule.Row row, Schedule.Row other) {
+    private static EscalationSchedule.Row further(EscalationSchedule.Row row, EscalationSchedule.Row other) {
         return other == null || row.waits() || other.waits()
                 ? row
-                : new Schedule.Row(
+                : new EscalationSchedule.Row(
                         row.key(),
                         row.names(),
                         earlier(row.since(), other.since()),

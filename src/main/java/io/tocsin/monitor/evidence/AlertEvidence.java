@@ -9,25 +9,26 @@ import io.tocsin.evaluate.VaryingLabel;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
-import io.tocsin.model.Cause;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.HealthCheck;
-import io.tocsin.model.Life;
 import io.tocsin.model.PageAlert;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Source;
-import io.tocsin.model.Standing;
-import io.tocsin.model.StateHistory;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Trend;
-import io.tocsin.model.WebhookAlert;
 import io.tocsin.model.Window;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.alert.Lifecycle;
 import io.tocsin.monitor.alert.Signal;
+import io.tocsin.sources.WebhookAlert;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.StateHistory;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ public final class AlertEvidence {
     /** The end of the last time in which no reading could arrive; later than now while telemetry is refused. */
     private Instant pausedUntil = Instant.MIN;
 
-    private final Map<AlertKey, Standing> internal = new HashMap<>();
+    private final Map<AlertKey, ActiveFinding> internal = new HashMap<>();
 
     /** The internal findings that an earlier monitor was told of, and until when a member has to repeat them. */
     private final Map<AlertKey, Instant> toBeRepeated = new HashMap<>();
@@ -90,12 +91,12 @@ public final class AlertEvidence {
     }
 
     /** Sets an internal finding; null removes it. */
-    public void report(String alertType, String subject, Standing finding) {
+    public void report(String alertType, String subject, ActiveFinding finding) {
         setInternal(new AlertKey(settings.cluster(), alertType, subject), finding);
     }
 
     /** Adds a finding that no rule has drawn. */
-    public void assume(Standing finding) {
+    public void assume(ActiveFinding finding) {
         setInternal(key(finding), finding);
     }
 
@@ -110,7 +111,7 @@ public final class AlertEvidence {
         internal.remove(InternalFindings.recoveryOffKey(settings.cluster(), node));
     }
 
-    private void setInternal(AlertKey key, Standing finding) {
+    private void setInternal(AlertKey key, ActiveFinding finding) {
         toBeRepeated.remove(key);
         if (finding == null) {
             internal.remove(key);
@@ -122,19 +123,19 @@ public final class AlertEvidence {
 
     /** Adds the finding that a label takes a new value in each reading, or removes it. */
     public void labelVaries(VaryingLabel label, boolean varies) {
-        Standing finding = InternalFindings.varies(label);
+        ActiveFinding finding = InternalFindings.varies(label);
         setInternal(key(finding), varies ? finding : null);
     }
 
     /** Replaces all internal findings of some alert types. */
-    public void replace(Set<String> types, List<Standing> findings) {
+    public void replace(Set<String> types, List<ActiveFinding> findings) {
         List.copyOf(internal.keySet()).stream()
                 .filter(key -> types.contains(key.alertType()))
                 .forEach(key -> setInternal(key, null));
         findings.forEach(this::assume);
     }
 
-    private AlertKey key(Standing standing) {
+    private AlertKey key(ActiveFinding standing) {
         return new AlertKey(
                 settings.cluster(),
                 standing.finding().alertType(),
@@ -163,16 +164,16 @@ public final class AlertEvidence {
     }
 
     /** The findings of a key. */
-    public List<Standing> standing(AlertKey key) {
+    public List<ActiveFinding> standing(AlertKey key) {
         return withTimeToReport(standing(key, null), null);
     }
 
     /** The findings of an alert, with the holds that count in its present state. */
-    private List<Standing> standing(Life life) {
+    private List<ActiveFinding> standing(StoredAlert life) {
         Alert alert = life.alert();
         boolean hasFired = alert.state() != AlertState.PENDING
                 && !life.tracking().history().flapsAndIsClear();
-        List<Standing> found = hasFired
+        List<ActiveFinding> found = hasFired
                 ? standing(alert.key(), alert.severity())
                 : standing(alert.key(), null).stream()
                         .map(one -> withTimeToArrive(one, life))
@@ -185,13 +186,13 @@ public final class AlertEvidence {
      *
      * @param life null if their key has no alert yet
      */
-    private List<Standing> withTimeToReport(List<Standing> found, Life life) {
+    private List<ActiveFinding> withTimeToReport(List<ActiveFinding> found, StoredAlert life) {
         return session.lookup().anyReturned()
                 ? found.stream().map(one -> withTimeToReport(one, life)).toList()
                 : found;
     }
 
-    private Standing withTimeToReport(Standing one, Life life) {
+    private ActiveFinding withTimeToReport(ActiveFinding one, StoredAlert life) {
         Instant until = life == null || raises(life.alert(), one)
                 ? session.lookup()
                         .inDoubtUntil(one, rules.asksForStaleReadings(one.rule().name()))
@@ -211,7 +212,7 @@ public final class AlertEvidence {
         return isCertain || !since.plus(hold).isBefore(until) ? one : withHold(one, Duration.between(since, until));
     }
 
-    private Instant holdBegin(Standing one, Life life) {
+    private Instant holdBegin(ActiveFinding one, StoredAlert life) {
         return life.tracking().holds().stream()
                 .filter(running -> running.rule().equals(one.rule().name())
                         && running.severity() == one.finding().severity())
@@ -220,15 +221,15 @@ public final class AlertEvidence {
                 .orElseGet(session::now);
     }
 
-    private static Standing withHold(Standing one, Duration hold) {
-        return new Standing(one.finding().holdFor(hold), one.rule(), one.facts(), one.omitted(), one.counted());
+    private static ActiveFinding withHold(ActiveFinding one, Duration hold) {
+        return new ActiveFinding(one.finding().holdFor(hold), one.rule(), one.facts(), one.omitted(), one.counted());
     }
 
     /**
      * A metric is not missing because Tocsin could not receive it. So the hold of an {@code absent} row begins again if it has run
      * out during a restart or pause, or before sources had one time to live to report.
      */
-    private Standing withTimeToArrive(Standing one, Life life) {
+    private ActiveFinding withTimeToArrive(ActiveFinding one, StoredAlert life) {
         if (restoredAt == null || !rules.isAbsentRow(one.rule().name())) {
             return one;
         }
@@ -243,8 +244,8 @@ public final class AlertEvidence {
                 .orElse(one);
     }
 
-    private List<Standing> standing(AlertKey key, Severity reached) {
-        Standing own = internal.get(key);
+    private List<ActiveFinding> standing(AlertKey key, Severity reached) {
+        ActiveFinding own = internal.get(key);
         if (own != null && own.rule().equals(PageAlert.RULE)) {
             // no exception applies to the page of a colleague
             return List.of(own);
@@ -255,10 +256,12 @@ public final class AlertEvidence {
     }
 
     /** The findings of an alert, less those that a reload, or an edit while Tocsin was stopped, has brought within their limit. */
-    private List<Standing> withoutLoosened(List<Standing> found, Life life, Cause cause) {
+    private List<ActiveFinding> withoutLoosened(List<ActiveFinding> found, StoredAlert life, TransitionCause cause) {
         boolean edited = changedRules == null
-                ? cause == Cause.RESTORE && !rules.hash().equals(life.alert().ruleHash()) && reproducible(life)
-                : cause == Cause.RULES;
+                ? cause == TransitionCause.RESTORE
+                        && !rules.hash().equals(life.alert().ruleHash())
+                        && reproducible(life)
+                : cause == TransitionCause.RULES;
         return edited
                 ? found.stream()
                         .filter(one -> !session.exceptions().isWithinLoosenedLimit(one, life.because()))
@@ -267,25 +270,26 @@ public final class AlertEvidence {
     }
 
     /** Whether exceptions switch off all reasons of an alert, so that it ends without waiting for a reading. */
-    private boolean isOff(Life life) {
+    private boolean isOff(StoredAlert life) {
         return !life.because().isEmpty() && life.because().stream().allMatch(reason -> isOff(life, reason));
     }
 
-    private boolean isOff(Life life, Because reason) {
+    private boolean isOff(StoredAlert life, StoredFinding reason) {
         return session.exceptions().isOff(life.alert(), reason, InternalFindings.isInternal(life.alert()));
     }
 
     /** Everything that {@link Lifecycle} needs to know of an alert's findings. */
-    public Signal.Findings findings(Life life, Cause cause, Instant now) {
+    public Signal.Findings findings(StoredAlert life, TransitionCause cause, Instant now) {
         Instant repeatedBy = toBeRepeated.get(life.alert().key());
         if (repeatedBy != null && !repeatedBy.isAfter(now)) {
             setInternal(life.alert().key(), null);
         }
-        List<Standing> found = standing(life);
-        List<Standing> standing = withoutLoosened(found, life, cause);
+        List<ActiveFinding> found = standing(life);
+        List<ActiveFinding> standing = withoutLoosened(found, life, cause);
         Instant noReadingsUntil = now.isBefore(pausedUntil) ? pausedUntil : restoredAt;
-        Cause effective =
-                standing.isEmpty() && (!found.isEmpty() || isOff(life)) ? Cause.RULES : effectiveCause(life, cause);
+        TransitionCause effective = standing.isEmpty() && (!found.isEmpty() || isOff(life))
+                ? TransitionCause.RULES
+                : effectiveCause(life, cause);
         LostEvidence evidence = new LostEvidence(
                 rules,
                 changedRules,
@@ -294,7 +298,7 @@ public final class AlertEvidence {
                 session.counted(),
                 settings.defaultTtl(),
                 since -> session.sources().kept().expiry(life, since));
-        List<Because> lost = evidence.find(life, standing, effective, now);
+        List<StoredFinding> lost = evidence.find(life, standing, effective, now);
         if (!lost.isEmpty()) {
             lost = lost.stream().filter(reason -> !isOff(life, reason)).toList();
         }
@@ -311,8 +315,8 @@ public final class AlertEvidence {
     }
 
     /** Whether an alert about several lost nodes is without findings as {@code stale_after} has removed them, which is no recovery. */
-    private boolean endsForWantOfNodes(Life life, Cause cause) {
-        return (cause == Cause.EXPIRY || cause == Cause.DEADLINE)
+    private boolean endsForWantOfNodes(StoredAlert life, TransitionCause cause) {
+        return (cause == TransitionCause.EXPIRY || cause == TransitionCause.DEADLINE)
                 && life.alert().node() == null
                 && life.tracking().clearSince() == null
                 && session.sources().hasJustGivenUpANode()
@@ -320,7 +324,7 @@ public final class AlertEvidence {
     }
 
     /** See {@link Signal.Outcome#ended}. */
-    private List<Because> endedReasons(Life life) {
+    private List<StoredFinding> endedReasons(StoredAlert life) {
         FactLookup lookup = session.lookup();
         boolean any = life.because().stream()
                 .filter(because -> !rules.asksForStaleReadings(because.rule().name()))
@@ -329,7 +333,7 @@ public final class AlertEvidence {
         return any ? life.because().stream().map(this::withEndsMarked).toList() : List.of();
     }
 
-    private Because withEndsMarked(Because because) {
+    private StoredFinding withEndsMarked(StoredFinding because) {
         List<Object> facts = because.facts().stream()
                 .map(fact -> fact instanceof Reading last && session.lookup().ended(last)
                         ? last.with(last.head().asEnded())
@@ -339,18 +343,18 @@ public final class AlertEvidence {
     }
 
     /** Whether there are lost reasons, and all of them have fresh readings that cover too little of their periods. */
-    private boolean onlyLackCoverage(List<Because> lost) {
+    private boolean onlyLackCoverage(List<StoredFinding> lost) {
         return !lost.isEmpty()
                 && lost.stream().allMatch(one -> session.lookup().windows().freshWithoutCoverageUntil(one) != null);
     }
 
     /** The findings of a key that has no alert yet. */
-    public Signal.Findings findings(List<Standing> standing, Cause cause) {
+    public Signal.Findings findings(List<ActiveFinding> standing, TransitionCause cause) {
         return new Signal.Findings(standing, List.of(), cause, fresh(standing), false, null, this::validUntil, null);
     }
 
     /** Until when the readings under a finding are valid; null if silence is its evidence or no reading is under it. */
-    private Instant validUntil(Standing one) {
+    private Instant validUntil(ActiveFinding one) {
         return rules.asksForStaleReadings(one.rule().name())
                 ? null
                 : session.lookup().validUntil(one);
@@ -360,12 +364,12 @@ public final class AlertEvidence {
      * The reasons of an alert whose missing readings may change it: the lost ones, a finding that needs a reading to end its
      * hold but does not say of which series, or all while the alert waits for a reading after the end of its cause.
      */
-    public List<Because> awaited(Life life, Instant now) {
+    public List<StoredFinding> awaited(StoredAlert life, Instant now) {
         if (awaitsReading(life)
                 || life.tracking().group().repair() != null && life.tracking().clearSince() == null) {
             return life.because();
         }
-        List<Because> lost = LostEvidence.of(life);
+        List<StoredFinding> lost = LostEvidence.of(life);
         return !lost.isEmpty()
                 ? lost
                 : standing(life.alert().key()).stream()
@@ -376,7 +380,7 @@ public final class AlertEvidence {
     }
 
     /** Whether the cause of an alert has ended, and its next reading decides whether receivers are notified of it. */
-    public static boolean awaitsReading(Life life) {
+    public static boolean awaitsReading(StoredAlert life) {
         Suppression suppression = life.alert().suppression();
         return suppression != null
                 && suppression.awaitsReading()
@@ -389,7 +393,7 @@ public final class AlertEvidence {
      *
      * @param together how much earlier a reading may have been received
      */
-    public boolean confirmedSince(Life life, Instant since, Duration together) {
+    public boolean confirmedSince(StoredAlert life, Instant since, Duration together) {
         List<Reading> failed = failedChecks(life);
         if (!failed.isEmpty()) {
             return failed.stream().anyMatch(check -> !began(check).isBefore(since));
@@ -399,7 +403,7 @@ public final class AlertEvidence {
                         .anyMatch(one -> validUntil(one) == null
                                 || !FactLookup.namesAllSeries(one)
                                 || one.facts().stream()
-                                        .anyMatch(fact -> Because.series(fact) != null
+                                        .anyMatch(fact -> FactScope.seriesOf(fact) != null
                                                 && session.lookup().reportedSince(fact, since.minus(together))
                                                 && !isInDoubt(fact)));
     }
@@ -409,7 +413,7 @@ public final class AlertEvidence {
      * it, which confirms nothing.
      */
     private boolean isInDoubt(Object fact) {
-        List<Posting.Sender> senders = Posting.sendersOf(session.lookup().reading(Because.series(fact)));
+        List<Posting.Sender> senders = Posting.sendersOf(session.lookup().reading(FactScope.seriesOf(fact)));
         return !senders.isEmpty() && senders.stream().allMatch(Posting.Sender::doubted);
     }
 
@@ -420,7 +424,7 @@ public final class AlertEvidence {
     }
 
     /** For an alert that nothing is heard from a node, the checks that hear nothing: only they confirm it. */
-    private List<Reading> failedChecks(Life life) {
+    private List<Reading> failedChecks(StoredAlert life) {
         return facts(life).stream()
                 .flatMap(fact -> fact instanceof Source source && source.check() == null && !source.heard()
                         ? session.lookup().hearingNothing(source.node()).stream()
@@ -429,9 +433,9 @@ public final class AlertEvidence {
     }
 
     /** When the validity of the readings under an alert passes. It counts anew from a start, a failover or a long pause. */
-    public Instant expiry(Life life) {
+    public Instant expiry(StoredAlert life) {
         Instant expiry = (restoredAt == null ? life.alert().since() : restoredAt).plus(ttl(life));
-        for (Standing one : standing(life.alert().key())) {
+        for (ActiveFinding one : standing(life.alert().key())) {
             Instant until = validUntil(one);
             expiry = until != null && until.isAfter(expiry) ? until : expiry;
         }
@@ -439,10 +443,10 @@ public final class AlertEvidence {
     }
 
     /** The longest time to live of the readings under an alert; zero if there are none. */
-    public Duration ttl(Life life) {
+    public Duration ttl(StoredAlert life) {
         return Stream.concat(facts(life).stream(), failedChecks(life).stream())
                 .map(fact -> fact instanceof Trend || fact instanceof Window
-                        ? session.lookup().reading(Because.series(fact))
+                        ? session.lookup().reading(FactScope.seriesOf(fact))
                         : fact)
                 .filter(Reading.class::isInstance)
                 .map(reading -> ((Reading) reading).head().ttl())
@@ -451,24 +455,24 @@ public final class AlertEvidence {
                 .orElse(Duration.ZERO);
     }
 
-    private static boolean raises(Alert alert, Standing one) {
+    private static boolean raises(Alert alert, ActiveFinding one) {
         return alert.state() == AlertState.PENDING || one.finding().severity().compareTo(alert.severity()) > 0;
     }
 
-    private boolean isSilent(Standing one, Instant now) {
+    private boolean isSilent(ActiveFinding one, Instant now) {
         Instant until = validUntil(one);
         return until != null && !until.isAfter(now);
     }
 
     /** The value now of the series that the alert's value came from; null if that is not one fresh series. */
-    private Double presentValue(Life life) {
+    private Double presentValue(StoredAlert life) {
         Double told = life.alert().symptom().value();
         Set<Double> values = new HashSet<>();
         for (Object fact : told == null ? List.of() : facts(life)) {
             double then = fact instanceof Reading reading
                     ? reading.figure()
                     : fact instanceof Trend trend ? trend.value() : Double.NaN;
-            String series = Because.series(fact);
+            String series = FactScope.seriesOf(fact);
             if (then == told && session.lookup().fresh(series)) {
                 values.add(session.lookup().reading(series).figure());
             }
@@ -481,7 +485,7 @@ public final class AlertEvidence {
      * one repeats is no such reading.
      */
     public String support(AlertKey key) {
-        for (Standing one : standing(key)) {
+        for (ActiveFinding one : standing(key)) {
             List<Object> present =
                     one.facts().stream().filter(fact -> !Posting.isSingle(fact)).toList();
             if (Boolean.TRUE.equals(session.lookup().fresh(present))) {
@@ -493,9 +497,9 @@ public final class AlertEvidence {
     }
 
     /** Whether any reading behind the findings is fresh; null if there is no reading behind them. */
-    Boolean fresh(List<Standing> standing) {
+    Boolean fresh(List<ActiveFinding> standing) {
         Boolean any = null;
-        for (Standing one : standing) {
+        for (ActiveFinding one : standing) {
             Boolean fresh = session.lookup().fresh(one);
             if (Boolean.TRUE.equals(fresh)) {
                 return true;
@@ -521,7 +525,7 @@ public final class AlertEvidence {
      * again, or all its rules were removed. The alert about a quarantined rule always ends, as every rule gets a new
      * chance.
      */
-    public boolean endedByRuleChange(Life life) {
+    public boolean endedByRuleChange(StoredAlert life) {
         if (!standing(life.alert().key()).isEmpty()) {
             return false;
         }
@@ -530,17 +534,17 @@ public final class AlertEvidence {
                 || anyRuleChanged(life) && (reproducible(life) || allRulesRemoved(life));
     }
 
-    private boolean anyRuleChanged(Life life) {
+    private boolean anyRuleChanged(StoredAlert life) {
         return changedRules != null && anyRuleIn(changedRules, life);
     }
 
-    private static boolean anyRuleIn(Set<String> names, Life life) {
+    private static boolean anyRuleIn(Set<String> names, StoredAlert life) {
         return !names.isEmpty()
                 && life.because().stream()
                         .anyMatch(because -> names.contains(because.rule().name()));
     }
 
-    private boolean allRulesRemoved(Life life) {
+    private boolean allRulesRemoved(StoredAlert life) {
         return !life.because().isEmpty()
                 && life.because().stream()
                         .allMatch(because -> rules.rule(because.rule().name()) == null);
@@ -550,27 +554,29 @@ public final class AlertEvidence {
      * The cause as the alert sees it. While rules are quarantined, a reload counts as a restore, which resolves
      * nothing; except for alerts whose own rules were changed and work.
      */
-    private Cause effectiveCause(Life life, Cause cause) {
+    private TransitionCause effectiveCause(StoredAlert life, TransitionCause cause) {
         Set<String> quarantined = session.quarantined();
-        if (cause != Cause.RULES || quarantined.isEmpty() || InternalFindings.isInternal(life.alert())) {
+        if (cause != TransitionCause.RULES || quarantined.isEmpty() || InternalFindings.isInternal(life.alert())) {
             return cause;
         }
-        return anyRuleIn(quarantined, life) || changedRules != null && !anyRuleChanged(life) ? Cause.RESTORE : cause;
+        return anyRuleIn(quarantined, life) || changedRules != null && !anyRuleChanged(life)
+                ? TransitionCause.RESTORE
+                : cause;
     }
 
     /** Whether an alert only waits for a node that is not known any more, and for no series that is. */
-    public boolean waitsInVain(Life life, String node) {
+    public boolean waitsInVain(StoredAlert life, String node) {
         return life.alert().stale()
                 && node.equals(life.alert().node())
                 && !session.knowsNode(node)
                 && session.sources().kept().contains(life.alert().key())
                 && facts(life).stream()
-                        .map(Because::series)
+                        .map(FactScope::seriesOf)
                         .noneMatch(series -> series != null && session.lookup().contains(series));
     }
 
     /** When an alert without fresh evidence resolves by {@code stale_after}; null while it has any. */
-    private Instant staleDeadline(Life life, List<Standing> standing) {
+    private Instant staleDeadline(StoredAlert life, List<ActiveFinding> standing) {
         if (!life.alert().stale() && !standing.isEmpty()
                 || internal.containsKey(life.alert().key())
                 || PageAlert.is(life.alert())
@@ -590,9 +596,9 @@ public final class AlertEvidence {
     }
 
     /** When an alert may change without new telemetry; null if never. */
-    public Instant nextDeadline(Life life, Instant now) {
+    public Instant nextDeadline(StoredAlert life, Instant now) {
         Alert alert = life.alert();
-        List<Standing> standing = standing(life);
+        List<ActiveFinding> standing = standing(life);
         Instant next = Lifecycle.nextHoldEnd(life, standing, now);
         if (now.isBefore(pausedUntil)) {
             next = Deadlines.earliest(next, pausedUntil);
@@ -614,7 +620,7 @@ public final class AlertEvidence {
         if (alert.ack() != null && !life.tracking().isNormal()) {
             next = Deadlines.earliest(next, alert.ack().expiresAt());
         }
-        for (Because lost : LostEvidence.of(life)) {
+        for (StoredFinding lost : LostEvidence.of(life)) {
             Instant expiry = session.sources().kept().expiry(life, lost.lostAt());
             next = expiry.isAfter(now) ? Deadlines.earliest(next, expiry) : next;
             next = lost.counted() == null ? next : Deadlines.earliest(next, CountedEvidence.nextCheck(now));
@@ -638,11 +644,11 @@ public final class AlertEvidence {
      * Whether a new session is given all facts behind an alert again, so that missing findings are due to changed
      * rules. Trends, sources and facts left out for their number are not restored.
      */
-    public static boolean reproducible(Life life) {
+    public static boolean reproducible(StoredAlert life) {
         return !life.because().isEmpty() && life.because().stream().allMatch(AlertEvidence::reproducible);
     }
 
-    public static boolean reproducible(Because because) {
+    public static boolean reproducible(StoredFinding because) {
         return because.omitted() == 0
                 && !because.facts().isEmpty()
                 && because.facts().stream().allMatch(fact -> fact instanceof Reading || fact instanceof Alert);
@@ -652,9 +658,9 @@ public final class AlertEvidence {
      * The newest stored reading of each series behind the alerts, except alerts in their quiet time: theirs are
      * outdated.
      */
-    public static List<Reading> latestReadings(List<Life> lives) {
+    public static List<Reading> latestReadings(List<StoredAlert> lives) {
         Map<String, Reading> newest = new TreeMap<>();
-        for (Life life : lives) {
+        for (StoredAlert life : lives) {
             for (Object fact : life.tracking().clearSince() == null ? facts(life) : List.of()) {
                 if (fact instanceof Reading reading) {
                     newest.merge(
@@ -671,9 +677,9 @@ public final class AlertEvidence {
      *
      * @param lives open alerts and those that resolved lately
      */
-    public static List<Telemetry> withoutCleared(List<Telemetry> replicated, List<Life> lives) {
+    public static List<Telemetry> withoutCleared(List<Telemetry> replicated, List<StoredAlert> lives) {
         Map<String, Instant> cleared = new HashMap<>();
-        for (Life life : lives) {
+        for (StoredAlert life : lives) {
             for (Object fact : life.tracking().clearSince() == null ? List.of() : facts(life)) {
                 if (fact instanceof Reading reading) {
                     // several alerts may have cleared on one series: the last time counts
@@ -688,7 +694,7 @@ public final class AlertEvidence {
     }
 
     /** Every fact behind an alert. */
-    public static List<Object> facts(Life life) {
+    public static List<Object> facts(StoredAlert life) {
         List<Object> facts = new ArrayList<>();
         life.because().forEach(because -> facts.addAll(because.facts()));
         return facts;

@@ -1,17 +1,17 @@
 package io.tocsin.monitor.evidence;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.KeepingText;
-import io.tocsin.model.Because;
-import io.tocsin.model.Life;
-import io.tocsin.model.RuleInfo;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Tests whether a rule behind an alert was edited or removed since the alert last changed. Not thread-safe. */
-public final class ChangedRules implements Predicate<Life> {
+public final class ChangedRules implements Predicate<StoredAlert> {
     private final RuleSet rules;
     private final PreviousTexts previous;
 
@@ -32,16 +32,16 @@ public final class ChangedRules implements Predicate<Life> {
     }
 
     @Override
-    public boolean test(Life life) {
+    public boolean test(StoredAlert life) {
         String hash = life.alert().ruleHash();
         return !hash.equals(rules.hash())
                 && life.because().stream()
-                        .map(Because::rule)
+                        .map(StoredFinding::rule)
                         .anyMatch(rule -> differs(previousText(hash, rule.name()), rules.rule(rule.name())));
     }
 
     /** Whether the rules under which an alert last changed are known to have had a rule of a name. */
-    public boolean existed(Life life, String rule) {
+    public boolean existed(StoredAlert life, String rule) {
         return previousText(life.alert().ruleHash(), rule) != null;
     }
 

@@ -11,9 +11,9 @@ import io.tocsin.model.Incident;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.tracking.ActiveFinding;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -89,7 +89,7 @@ public final class InternalFindings {
 
     private InternalFindings() {}
 
-    static Standing quarantined(RuleRef rule, String reason, List<String> dependents) {
+    static ActiveFinding quarantined(RuleRef rule, String reason, List<String> dependents) {
         String others = dependents.isEmpty()
                 ? ""
                 : "; so are the rules that need its facts: "
@@ -102,7 +102,7 @@ public final class InternalFindings {
                         + Text.clean(Text.cut(reason, 300)) + others)
                 .context("rule", rule.name())
                 .context("place", rule.place());
-        return new Standing(finding, rule, List.of(), 0);
+        return new ActiveFinding(finding, rule, List.of(), 0);
     }
 
     public static boolean isInternal(Alert alert) {
@@ -110,7 +110,7 @@ public final class InternalFindings {
     }
 
     /** Null if the rules are in force. */
-    public static Standing rejected(Command.RulesVerdict verdict) {
+    public static ActiveFinding rejected(Command.RulesVerdict verdict) {
         if (verdict.problem() == null) {
             return null;
         }
@@ -119,10 +119,10 @@ public final class InternalFindings {
                 .subject("rules")
                 .warning(Text.clean(Text.cut(verdict.problem(), 600)))
                 .context("place", place.place());
-        return new Standing(finding, place, List.of(), 0);
+        return new ActiveFinding(finding, place, List.of(), 0);
     }
 
-    static Standing varies(VaryingLabel label) {
+    static ActiveFinding varies(VaryingLabel label) {
         String nodes = String.join(" and ", new TreeSet<>(label.nodes()));
         Finding finding = Finding.ofCluster(LABEL_VARIES, label.kind() + "/" + label.label())
                 .warning("label " + label.label() + " of " + label.kind() + (nodes.isEmpty() ? "" : " on " + nodes)
@@ -133,7 +133,7 @@ public final class InternalFindings {
                 .context("label", label.label())
                 .context("nodes", List.copyOf(new TreeSet<>(label.nodes())))
                 .context("values", label.values());
-        return new Standing(finding, TELEMETRY, List.of(), 0);
+        return new ActiveFinding(finding, TELEMETRY, List.of(), 0);
     }
 
     /** The label that an alert of {@link #varies} is about. */
@@ -148,32 +148,32 @@ public final class InternalFindings {
                 (int) Rules.num(context, "values"));
     }
 
-    public static Standing windowLimit(String subject, String message) {
+    public static ActiveFinding windowLimit(String subject, String message) {
         Finding finding = Finding.ofCluster(WINDOW_LIMIT, subject).warning(message);
-        return new Standing(finding, TELEMETRY, List.of(), 0);
+        return new ActiveFinding(finding, TELEMETRY, List.of(), 0);
     }
 
     /** A finding of the type {@link #READING_LIMIT}, from its subject and its message. */
-    public static Standing readingLimit(Map.Entry<String, String> limit) {
+    public static ActiveFinding readingLimit(Map.Entry<String, String> limit) {
         Finding finding = Finding.ofCluster(READING_LIMIT, limit.getKey())
                 .warning(Text.clean(Text.cut(limit.getValue(), 600)))
                 // a series that ends makes room, which the next one takes
                 .quietFor("5m");
-        return new Standing(finding, TELEMETRY, List.of(), 0);
+        return new ActiveFinding(finding, TELEMETRY, List.of(), 0);
     }
 
-    public static Standing similar(Set<String> nodes) {
+    public static ActiveFinding similar(Set<String> nodes) {
         String names = String.join(", ", nodes);
         Finding finding = Finding.ofCluster(
                         SIMILAR_NODES, nodes.iterator().next().toLowerCase(Locale.ROOT))
                 .warning("nodes " + names + " differ in letter case only: if they are one machine, its readings are"
                         + " split; let all senders use one name, then forget the other node")
                 .context("nodes", List.copyOf(nodes));
-        return new Standing(finding, TELEMETRY, List.of(), 0);
+        return new ActiveFinding(finding, TELEMETRY, List.of(), 0);
     }
 
     /** The finding about the misspelled rows of one table. */
-    public static Standing misspelled(List<Misspelling> rows) {
+    public static ActiveFinding misspelled(List<Misspelling> rows) {
         Map<String, String> known = new TreeMap<>();
         rows.stream().limit(20).forEach(row -> known.put(row.name(), row.known()));
         String first = rows.stream()
@@ -187,18 +187,19 @@ public final class InternalFindings {
         return misspelled(table, Text.clean(title + first) + more, known);
     }
 
-    private static Standing misspelled(String table, String message, Map<String, String> known) {
+    private static ActiveFinding misspelled(String table, String message, Map<String, String> known) {
         Finding finding = Finding.ofCluster(ROW_SPELLING, table)
                 .warning(message)
                 // the name as it is written may exist too, and report a little later
                 .holdFor("2m")
                 .context("spellings", known)
                 .runbook("docs/runbooks/built-in/row_spelling.md");
-        return new Standing(finding, new RuleRef("Tocsin checks the names in tables", "(built in)", 0), List.of(), 0);
+        return new ActiveFinding(
+                finding, new RuleRef("Tocsin checks the names in tables", "(built in)", 0), List.of(), 0);
     }
 
     /** The finding under a stored alert of the type {@link #ROW_SPELLING}. */
-    public static Standing misspelled(Alert alert) {
+    public static ActiveFinding misspelled(Alert alert) {
         return misspelled(alert.subject(), alert.message(), spellings(alert));
     }
 
@@ -212,26 +213,26 @@ public final class InternalFindings {
     }
 
     /** An alert of another system names a machine in a way that may mean several nodes, or one of another name. */
-    public static Standing doubtful(String name, Set<String> nodes) {
+    public static ActiveFinding doubtful(String name, Set<String> nodes) {
         Finding finding = Finding.ofCluster(DOUBTFUL_NODE, name)
                 .info("the name " + name + " may mean " + String.join(" or ", nodes)
                         + ": if it does, write collect.mapping.names: {" + name + ": "
                         + nodes.iterator().next() + "}")
                 .context("nodes", List.copyOf(nodes))
                 .runbook("docs/runbooks/built-in/doubtful_node.md");
-        return new Standing(finding, TELEMETRY, List.of(), 0);
+        return new ActiveFinding(finding, TELEMETRY, List.of(), 0);
     }
 
     /** A finding of the type {@link #BEHIND_LABEL} or {@link #DEPENDS_ON_LABEL}, from its subject and its message. */
-    public static Standing wrongLabel(String type, Map.Entry<String, String> mistake) {
+    public static ActiveFinding wrongLabel(String type, Map.Entry<String, String> mistake) {
         Finding finding = Finding.ofCluster(type, mistake.getKey())
                 .info(Text.clean(Text.cut(mistake.getValue(), 600)))
                 .runbook(type.equals(BEHIND_LABEL) ? "docs/runbooks/behind.md" : "docs/runbooks/likely.md");
-        return new Standing(finding, TELEMETRY, List.of(), 0);
+        return new ActiveFinding(finding, TELEMETRY, List.of(), 0);
     }
 
     /** The finding while some alerts are open that the guard has released; null if there are none. */
-    public static Standing pageHeldBack(String cluster, List<Alert> released) {
+    public static ActiveFinding pageHeldBack(String cluster, List<Alert> released) {
         if (released.isEmpty()) {
             return null;
         }
@@ -241,7 +242,7 @@ public final class InternalFindings {
                         + " without a reason; this is a bug, so please report it with the output of ./tocsin why "
                         + released.get(0).id())
                 .runbook("docs/runbooks/built-in/page_held_back.md");
-        return new Standing(
+        return new ActiveFinding(
                 finding, new RuleRef("Tocsin checks the pages that it holds back", "(built in)", 0), List.of(), 0);
     }
 
@@ -250,8 +251,8 @@ public final class InternalFindings {
                 cluster, RECOVERY_OFF, Finding.of(RECOVERY_OFF, node).subject());
     }
 
-    public static Standing recoveryOff(String node, String message) {
-        return new Standing(
+    public static ActiveFinding recoveryOff(String node, String message) {
+        return new ActiveFinding(
                 Finding.of(RECOVERY_OFF, node).info(message).runbook("docs/runbooks/built-in/recovery_off.md"),
                 new RuleRef("recovery actions are stopped", "(built in)", 0),
                 List.of(),
@@ -259,7 +260,7 @@ public final class InternalFindings {
     }
 
     /** Null if the problem is over. */
-    public static Standing memberProblem(Command.MemberProblem report) {
+    public static ActiveFinding memberProblem(Command.MemberProblem report) {
         if (report.problem() == null) {
             return null;
         }
@@ -268,17 +269,17 @@ public final class InternalFindings {
                 .severity(
                         report.critical() ? Severity.CRITICAL : Severity.WARNING,
                         Text.clean(Text.cut(report.subject() + ": " + report.problem(), 600)));
-        return new Standing(finding, new RuleRef("a member reports its problems", "(built in)", 0), List.of(), 0);
+        return new ActiveFinding(finding, new RuleRef("a member reports its problems", "(built in)", 0), List.of(), 0);
     }
 
     /** Stands in for the alert about a failed query server if no rule raises that. */
-    public static Standing failedQueryServer(ExternalAlert alert) {
+    public static ActiveFinding failedQueryServer(ExternalAlert alert) {
         Finding finding = Finding.ofCluster(MEMBER_PROBLEM, "-")
                 .subject("query server " + alert.labels().get("server"))
                 .critical(Text.clean(Text.cut(alert.message(), 500)) + "; no rule raises " + alert.alertType()
                         + ", so add absence/query.drl to the rules")
                 .runbook("docs/runbooks/query.md");
-        return new Standing(finding, TELEMETRY, List.of(), 0);
+        return new ActiveFinding(finding, TELEMETRY, List.of(), 0);
     }
 
     /** Whether a member reports what an alert is about, and repeats the report as long as it is true. */
@@ -287,12 +288,12 @@ public final class InternalFindings {
     }
 
     /** The finding under a stored alert that {@link #isReported}. */
-    static Standing reported(Alert alert) {
+    static ActiveFinding reported(Alert alert) {
         Finding finding = Finding.ofCluster(alert.alertType(), "-")
                 .subject(alert.subject())
                 .severity(alert.severity(), alert.message())
                 .context(alert.symptom().context());
-        return new Standing(finding, alert.symptom().rules().get(0), List.of(), 0);
+        return new ActiveFinding(finding, alert.symptom().rules().get(0), List.of(), 0);
     }
 
     /** The fault of a rule that keeps {@link io.tocsin.monitor.settle.SettleLoop} from ending. */

@@ -1,22 +1,23 @@
 package io.tocsin.monitor.evidence;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.CountedEvidence;
 import io.tocsin.evaluate.FactLookup;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.DrlText;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
-import io.tocsin.model.Cause;
-import io.tocsin.model.CountedSeries;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.HealthCheck;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Source;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Trend;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.CountedSeries;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,9 +53,9 @@ record LostEvidence(
     private static final Pattern FRESH = Pattern.compile("\\bfresh\\b");
 
     /** The lost reasons of an alert as last stored. */
-    static List<Because> of(Life life) {
-        List<Because> lost = null;
-        for (Because because : life.because()) {
+    static List<StoredFinding> of(StoredAlert life) {
+        List<StoredFinding> lost = null;
+        for (StoredFinding because : life.because()) {
             if (because.lostAt() != null) {
                 lost = lost == null ? new ArrayList<>() : lost;
                 lost.add(because);
@@ -64,17 +65,19 @@ record LostEvidence(
     }
 
     /** The reasons of an alert that are lost given its present findings, each reduced to the facts still missing. */
-    List<Because> find(Life life, List<Standing> standing, Cause cause, Instant now) {
+    List<StoredFinding> find(StoredAlert life, List<ActiveFinding> standing, TransitionCause cause, Instant now) {
         if (life.tracking().clearSince() != null) {
             return List.of();
         }
-        List<Because> lost = null;
-        for (Because because : life.because()) {
-            Because passed = cause == Cause.RESTORE || cause == Cause.RULES ? takenOver(because, life) : because;
+        List<StoredFinding> lost = null;
+        for (StoredFinding because : life.because()) {
+            StoredFinding passed = cause == TransitionCause.RESTORE || cause == TransitionCause.RULES
+                    ? takenOver(because, life)
+                    : because;
             // the successor of a rule has seen no reading yet, as after a restart
-            Cause judged = passed == because ? cause : Cause.RESTORE;
-            Because reason = judged == Cause.RESTORE ? withCountedSeries(passed) : because;
-            Because missing = reason.counted() == null
+            TransitionCause judged = passed == because ? cause : TransitionCause.RESTORE;
+            StoredFinding reason = judged == TransitionCause.RESTORE ? withCountedSeries(passed) : because;
+            StoredFinding missing = reason.counted() == null
                             || reason.counted().isEmpty() && reason.counted().complete()
                     ? lostByFacts(reason, standing, judged, now)
                     : lostByCount(reason, standing, judged, now);
@@ -93,7 +96,7 @@ record LostEvidence(
      * A rule that kept an alert open may have given way to a {@code .staysWhile(…)} during an update. Its reason then passes to the
      * rule that stands for that call, so the alert waits for the readings. A rule that is only disabled has no successor.
      */
-    private Because takenOver(Because because, Life life) {
+    private StoredFinding takenOver(StoredFinding because, StoredAlert life) {
         RuleRef keeper = rules.written(because.rule().name()) == null
                 ? rules.keeperOf(life.alert().alertType())
                 : null;
@@ -101,8 +104,8 @@ record LostEvidence(
     }
 
     /** Whether a reason that gave an alert its severity has only given way to an {@linkplain HealthCheck#INCONCLUSIVE inconclusive} check. */
-    private boolean awaitsConclusiveCheck(Because because, Life life, List<Standing> standing) {
-        for (Standing one : standing) {
+    private boolean awaitsConclusiveCheck(StoredFinding because, StoredAlert life, List<ActiveFinding> standing) {
+        for (ActiveFinding one : standing) {
             for (Object fact : one.facts()) {
                 if (fact instanceof HealthCheck check
                         && Boolean.TRUE.equals(check.details().get(HealthCheck.INCONCLUSIVE))
@@ -117,7 +120,8 @@ record LostEvidence(
         return false;
     }
 
-    private Because lostByFacts(Because because, List<Standing> standing, Cause cause, Instant now) {
+    private StoredFinding lostByFacts(
+            StoredFinding because, List<ActiveFinding> standing, TransitionCause cause, Instant now) {
         if (stands(because, standing)) {
             return null;
         }
@@ -127,7 +131,7 @@ record LostEvidence(
     }
 
     /** A reason on a sum that a release without {@link CountedSeries} stored is taken to count series with the default ttl. */
-    private Because withCountedSeries(Because because) {
+    private StoredFinding withCountedSeries(StoredFinding because) {
         RuleInfo rule = rules.rule(because.rule().name());
         boolean unnamed = because.counted() == null
                 && rule != null
@@ -142,20 +146,21 @@ record LostEvidence(
      * The same for a reason that counts series. Its finding may hold again before all of them are back. The reason is then lost
      * beside that finding, so that the alert also outlasts the next end of it.
      */
-    private Because lostByCount(Because because, List<Standing> standing, Cause cause, Instant now) {
+    private StoredFinding lostByCount(
+            StoredFinding because, List<ActiveFinding> standing, TransitionCause cause, Instant now) {
         String rule = because.rule().name();
         if (quarantined.contains(rule) || rules.rule(rule) == null) {
             return lostByFacts(because, standing, cause, now);
         }
-        Because named = hasSeries(because) ? lostByFacts(because, standing, cause, now) : null;
+        StoredFinding named = hasSeries(because) ? lostByFacts(because, standing, cause, now) : null;
         if (named != null) {
             return named;
         }
-        List<Standing> again = standing.stream()
+        List<ActiveFinding> again = standing.stream()
                 .filter(one -> atLeast(one, because) && one.rule().name().equals(rule))
                 .toList();
-        boolean onEvidence = cause == Cause.READING || cause == Cause.RULES;
-        if (because.lostAt() == null && (onEvidence || cause != Cause.RESTORE && !again.isEmpty())) {
+        boolean onEvidence = cause == TransitionCause.READING || cause == TransitionCause.RULES;
+        if (because.lostAt() == null && (onEvidence || cause != TransitionCause.RESTORE && !again.isEmpty())) {
             return null;
         }
         Instant lostAt = because.lostAt() == null ? now : because.lostAt();
@@ -167,8 +172,8 @@ record LostEvidence(
     }
 
     /** Whether a series behind the alert has been missing for too long. */
-    boolean expired(Life life, Instant now) {
-        for (Because because : life.because()) {
+    boolean expired(StoredAlert life, Instant now) {
+        for (StoredFinding because : life.because()) {
             for (Object fact : because.facts()) {
                 if (expired(fact, because, now)) {
                     return true;
@@ -179,21 +184,22 @@ record LostEvidence(
     }
 
     /** The missing facts of a reason that held until now; null if there is evidence against it. */
-    private Because newlyLost(Because because, List<Standing> standing, Cause cause, Instant now) {
+    private StoredFinding newlyLost(
+            StoredFinding because, List<ActiveFinding> standing, TransitionCause cause, Instant now) {
         String rule = because.rule().name();
         if (quarantined.contains(rule)) {
             return because.lost(now, without(because, fact -> covered(fact, because, standing)));
         }
-        if (rules.rule(rule) == null || cause == Cause.RULES && !needsFreshReadings(because)) {
+        if (rules.rule(rule) == null || cause == TransitionCause.RULES && !needsFreshReadings(because)) {
             return null;
         }
-        if (cause != Cause.RESTORE && lookup.windows().eventHasLeft(because)) {
+        if (cause != TransitionCause.RESTORE && lookup.windows().eventHasLeft(because)) {
             return null;
         }
         if (lookup.windows().lacksCoverage(because)) {
             return because.lost(now, because.facts());
         }
-        boolean reading = cause == Cause.READING;
+        boolean reading = cause == TransitionCause.READING;
         if (!hasSeries(because)) {
             return reading ? null : because.lost(now, because.facts());
         }
@@ -206,23 +212,24 @@ record LostEvidence(
         Predicate<Object> current = fact -> complete && isCurrent(fact, because);
         Predicate<Object> settled =
                 fact -> covered(fact, because, standing) || isOver(fact, because) || expired(fact, because, now);
-        Because missing = missing(because, now, settled.or(current));
+        StoredFinding missing = missing(because, now, settled.or(current));
         // A quota that has returned from the store is not missing, so the next usage can end the alert. But it cannot
         // do so by itself.
-        return missing == null && cause == Cause.RESTORE
+        return missing == null && cause == TransitionCause.RESTORE
                 ? missing(because, now, settled.or(current.and(fact -> !lookup.hasOnlyReturned(fact))))
                 : missing;
     }
 
     /** The facts still missing of a reason that was lost before; null if every missing series has reported. */
-    private Because stillLost(Because because, List<Standing> standing, Cause cause, Instant now) {
+    private StoredFinding stillLost(
+            StoredFinding because, List<ActiveFinding> standing, TransitionCause cause, Instant now) {
         String rule = because.rule().name();
         if (quarantined.contains(rule)) {
             return because;
         }
         boolean changed = changedRules == null || changedRules.contains(rule);
         if (rules.rule(rule) == null
-                || cause == Cause.RULES
+                || cause == TransitionCause.RULES
                         && changed
                         && AlertEvidence.reproducible(because)
                         && !needsFreshReadings(because)) {
@@ -247,8 +254,8 @@ record LostEvidence(
      * Whether a rule matches fresh readings only and one of the reason is not fresh. That a new version of the rule finds nothing
      * is then no evidence.
      */
-    private boolean needsFreshReadings(Because because) {
-        return because.facts().stream().anyMatch(fact -> Because.series(fact) != null && !fresh(fact))
+    private boolean needsFreshReadings(StoredFinding because) {
+        return because.facts().stream().anyMatch(fact -> FactScope.seriesOf(fact) != null && !fresh(fact))
                 && FRESH.matcher(new DrlText(
                                         "", rules.rule(because.rule().name()).text())
                                 .code())
@@ -256,29 +263,29 @@ record LostEvidence(
     }
 
     /** For a reason without series: whether one of its sources has reported or, if it has none, any reading arrived. */
-    private boolean sourceReported(Because because, Cause cause) {
+    private boolean sourceReported(StoredFinding because, TransitionCause cause) {
         boolean hasSource = because.facts().stream().anyMatch(Source.class::isInstance);
         return hasSource
                 ? because.facts().stream()
                         .anyMatch(fact -> fact instanceof Source && lookup.reportedSince(fact, because.lostAt()))
-                : cause == Cause.READING;
+                : cause == TransitionCause.READING;
     }
 
     /** The reason without the series that are settled; null if all are. */
-    private static Because missing(Because because, Instant lostAt, Predicate<Object> settled) {
-        Because rest = because.lost(lostAt, without(because, settled));
+    private static StoredFinding missing(StoredFinding because, Instant lostAt, Predicate<Object> settled) {
+        StoredFinding rest = because.lost(lostAt, without(because, settled));
         return hasSeries(rest) ? rest : null;
     }
 
-    private static List<Object> without(Because because, Predicate<Object> settled) {
+    private static List<Object> without(StoredFinding because, Predicate<Object> settled) {
         return because.facts().stream()
-                .filter(fact -> Because.series(fact) == null || !settled.test(fact))
+                .filter(fact -> FactScope.seriesOf(fact) == null || !settled.test(fact))
                 .toList();
     }
 
-    private static boolean hasSeries(Because because) {
+    private static boolean hasSeries(StoredFinding because) {
         for (Object fact : because.facts()) {
-            if (Because.series(fact) != null) {
+            if (FactScope.seriesOf(fact) != null) {
                 return true;
             }
         }
@@ -286,33 +293,33 @@ record LostEvidence(
     }
 
     /** Whether findings at least as severe cover all series of a reason or, if it has none, come from the same rule. */
-    private static boolean stands(Because because, List<Standing> standing) {
+    private static boolean stands(StoredFinding because, List<ActiveFinding> standing) {
         if (standing.isEmpty()) {
             return false;
         }
         return hasSeries(because)
                 ? because.facts().stream()
-                        .allMatch(fact -> Because.series(fact) == null || covered(fact, because, standing))
+                        .allMatch(fact -> FactScope.seriesOf(fact) == null || covered(fact, because, standing))
                 : standing.stream()
                         .anyMatch(one -> atLeast(one, because)
                                 && one.rule().name().equals(because.rule().name()));
     }
 
     /** Whether a finding at least as severe as the reason is based on the series of a fact. */
-    private static boolean covered(Object fact, Because because, List<Standing> standing) {
-        String series = Because.series(fact);
+    private static boolean covered(Object fact, StoredFinding because, List<ActiveFinding> standing) {
+        String series = FactScope.seriesOf(fact);
         return series != null
                 && standing.stream()
                         .anyMatch(one -> atLeast(one, because)
-                                && one.facts().stream().anyMatch(other -> series.equals(Because.series(other))));
+                                && one.facts().stream().anyMatch(other -> series.equals(FactScope.seriesOf(other))));
     }
 
-    private static boolean atLeast(Standing one, Because because) {
+    private static boolean atLeast(ActiveFinding one, StoredFinding because) {
         return one.finding().severity().compareTo(because.severity()) >= 0;
     }
 
     /** Whether no reading of a fact under a reason is missing at present. */
-    private boolean isCurrent(Object fact, Because because) {
+    private boolean isCurrent(Object fact, StoredFinding because) {
         if (showsAbsence(fact, because)) {
             return fresh(fact);
         }
@@ -320,7 +327,7 @@ record LostEvidence(
     }
 
     /** Whether a fact under a lost reason has reported since. */
-    private boolean hasReported(Object fact, Because because) {
+    private boolean hasReported(Object fact, StoredFinding because) {
         if (showsAbsence(fact, because) && !fresh(fact)) {
             return false;
         }
@@ -330,7 +337,7 @@ record LostEvidence(
     }
 
     /** Whether nothing waits for the series of a fact, as it has ended or is gone. */
-    private boolean isOver(Object fact, Because because) {
+    private boolean isOver(Object fact, StoredFinding because) {
         return lookup.ended(fact) ? !showsAbsence(fact, because) : forgotten(fact);
     }
 
@@ -338,24 +345,24 @@ record LostEvidence(
      * Whether a rule has matched a window, total or trend because its series is missing. Unlike a reading, such a fact does not last,
      * and the end of its series is no evidence against that rule.
      */
-    private boolean showsAbsence(Object fact, Because because) {
+    private boolean showsAbsence(Object fact, StoredFinding because) {
         return (fact instanceof Statistics one && !one.fresh() || fact instanceof Trend trend && !trend.fresh())
                 && rules.asksForStaleReadings(because.rule().name());
     }
 
     private boolean fresh(Object fact) {
-        String series = Because.series(fact);
+        String series = FactScope.seriesOf(fact);
         return series != null && lookup.fresh(series);
     }
 
     /** Whether no more readings of a fact's series will arrive. The trend of a renamed series begins anew. */
     private boolean forgotten(Object fact) {
-        String series = Because.series(fact);
+        String series = FactScope.seriesOf(fact);
         return series != null && (lookup.forgotten(series) || fact instanceof Reading && lookup.renamed(series));
     }
 
-    private boolean expired(Object fact, Because because, Instant now) {
-        String series = Because.series(fact);
+    private boolean expired(Object fact, StoredFinding because, Instant now) {
+        String series = FactScope.seriesOf(fact);
         if (series == null || lookup.contains(series)) {
             return false;
         }

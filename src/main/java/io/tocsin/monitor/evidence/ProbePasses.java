@@ -1,18 +1,18 @@
 package io.tocsin.monitor.evidence;
 
+import io.tocsin.display.EffectsText;
 import io.tocsin.evaluate.FactLookup;
 import io.tocsin.model.Alert;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
-import io.tocsin.model.EffectsText;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
-import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Source;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
@@ -49,7 +49,7 @@ public final class ProbePasses {
     }
 
     /** When the probe behind an alert last passed; null if that is unknown, or the alert is about no probe. */
-    public Instant lastPass(Life life) {
+    public Instant lastPass(StoredAlert life) {
         Alert alert = life.alert();
         if (!EffectsText.isAboutAProbe(alert) || alert.node() == null) {
             return null;
@@ -62,7 +62,7 @@ public final class ProbePasses {
                 .orElse(subjects.get(alert.subject()));
     }
 
-    private Stream<String> checkNames(Life life) {
+    private Stream<String> checkNames(StoredAlert life) {
         return AlertEvidence.facts(life).stream()
                 .flatMap(fact ->
                         fact instanceof Source source ? lookup.hearingNothing(source.node()).stream() : Stream.of(fact))

@@ -1,11 +1,11 @@
 package io.tocsin.monitor.evidence;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.KeepingText;
-import io.tocsin.model.Life;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Symptom;
+import io.tocsin.tracking.StoredAlert;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -30,7 +30,7 @@ public final class RetitledRules {
     }
 
     /** Whether a {@code staysWhile} or {@code clear} is among the reasons of an alert. */
-    public static boolean isKept(Life life) {
+    public static boolean isKept(StoredAlert life) {
         return life.alert().symptom().rules().stream().anyMatch(rule -> KeepingText.titleIn(rule.name()) != null);
     }
 
@@ -39,7 +39,7 @@ public final class RetitledRules {
      *
      * @param existed whether the former rules are known to have had a rule of a name
      */
-    public Life follow(Life life, Predicate<String> existed) {
+    public StoredAlert follow(StoredAlert life, Predicate<String> existed) {
         if (!isKept(life)) {
             return life;
         }
@@ -49,7 +49,7 @@ public final class RetitledRules {
         if (titled.equals(symptom.rules())) {
             return life;
         }
-        return new Life(
+        return new StoredAlert(
                 life.alert().saying(symptom.withRules(titled)),
                 life.tracking(),
                 life.because().stream()

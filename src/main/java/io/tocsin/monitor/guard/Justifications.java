@@ -3,21 +3,21 @@ package io.tocsin.monitor.guard;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.model.Ack;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
-import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
-import io.tocsin.model.LastWord;
-import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
-import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Severity;
-import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Source;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.Tracking;
 import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.LastNotification;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.OutageResponse;
+import io.tocsin.tracking.ShownAlert;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -51,7 +51,7 @@ public final class Justifications {
     private static final String DEAD = "node_failure";
 
     private final SessionView session;
-    private final Function<String, Life> open;
+    private final Function<String, StoredAlert> open;
     private final PromiseExceptions exceptions;
     private final RowDelays delays;
     private final Supplier<Recipients> recipients;
@@ -63,7 +63,7 @@ public final class Justifications {
      */
     public Justifications(
             SessionView session,
-            Function<String, Life> open,
+            Function<String, StoredAlert> open,
             PromiseExceptions exceptions,
             RowDelays delays,
             Supplier<Recipients> recipients) {
@@ -75,12 +75,12 @@ public final class Justifications {
     }
 
     /** Whether the route of an alert has anybody but the log, once the delays of its rows are over. */
-    boolean isRouted(Life life) {
+    boolean isRouted(StoredAlert life) {
         return !resolve(life, session.concluded().routes(life.alert().id())).isEmpty();
     }
 
     /** Whether an alert that is held back has a justification at present. */
-    boolean hasOne(Life life, Instant now) {
+    boolean hasOne(StoredAlert life, Instant now) {
         Alert alert = life.alert();
         Suppression held = alert.suppression();
         GroupState state = life.tracking().group();
@@ -106,11 +106,11 @@ public final class Justifications {
                 || route(life, now).isEmpty();
     }
 
-    private boolean isToldOrLed(Life life, Instant now) {
+    private boolean isToldOrLed(StoredAlert life, Instant now) {
         if (!life.link().follows()) {
             return hasReached(life, life, now);
         }
-        Life leader = open.apply(life.link().leaderId());
+        StoredAlert leader = open.apply(life.link().leaderId());
         return leader != null
                 && leader.phase().mayNotify()
                 && !leader.alert().acknowledged()
@@ -121,7 +121,7 @@ public final class Justifications {
                                                 || isNamedInGroup(life, leader)));
     }
 
-    private boolean isNamedInGroup(Life life, Life leader) {
+    private boolean isNamedInGroup(StoredAlert life, StoredAlert leader) {
         return Stream.of(leader, open.apply(life.link().causeId()))
                 .filter(Objects::nonNull)
                 .anyMatch(
@@ -129,8 +129,8 @@ public final class Justifications {
     }
 
     /** Follows the certain causes of an alert up to the one for which people are paged. */
-    private boolean isStoodFor(Life life, Instant now) {
-        Life direct = open.apply(life.alert().suppression().id());
+    private boolean isStoodFor(StoredAlert life, Instant now) {
+        StoredAlert direct = open.apply(life.alert().suppression().id());
         if (direct == null) {
             return false;
         }
@@ -142,7 +142,7 @@ public final class Justifications {
         if (sumsUp || exceptions.standsFor(direct.alert(), life.alert())) {
             return true;
         }
-        Life cause = direct;
+        StoredAlert cause = direct;
         for (int links = 0; cause != null && links < LONGEST_CHAIN && isAboutSeveral(cause.alert()); links++) {
             Suppression held = cause.alert().suppression();
             if (!cause.phase().mayNotify() && !held.isByAlert()) {
@@ -158,7 +158,7 @@ public final class Justifications {
             if (cause.phase().mayNotify()) {
                 return (isInWave(life, direct) || isCounted(life, cause)) && hasReached(cause, life, now);
             }
-            Life above = open.apply(held.id());
+            StoredAlert above = open.apply(held.id());
             if (held.until() != null && held.until().isAfter(now)
                     || above != null && exceptions.standsFor(above.alert(), cause.alert())) {
                 return true;
@@ -173,7 +173,7 @@ public final class Justifications {
     }
 
     /** That of the whole cause, or that of the team whose route an alert has; null if there is neither. */
-    private Ack ackFor(Life cause, Life life) {
+    private Ack ackFor(StoredAlert cause, StoredAlert life) {
         if (cause.alert().acknowledged()) {
             return cause.alert().ack();
         }
@@ -188,7 +188,7 @@ public final class Justifications {
                 : own.get(0).ack();
     }
 
-    private boolean covers(Life cause, String responseId, Life life) {
+    private boolean covers(StoredAlert cause, String responseId, StoredAlert life) {
         OutageResponse response = cause.tracking().responses().stream()
                 .filter(one -> one.id().equals(responseId))
                 .findFirst()
@@ -227,30 +227,30 @@ public final class Justifications {
                                         .anyMatch(known -> known.receivers().containsAll(names)));
     }
 
-    private boolean isInWave(Life life, Life cause) {
+    private boolean isInWave(StoredAlert life, StoredAlert cause) {
         return !began(life)
                 .isAfter(latest(waveOf(cause), cause.alert().firedAt())
                         .plus(Incident.ONE_OUTAGE)
                         .plus(LAST_HEARD));
     }
 
-    private static boolean isCounted(Life life, Life cause) {
+    private static boolean isCounted(StoredAlert life, StoredAlert cause) {
         Instant since = life.alert().firedAt().truncatedTo(ChronoUnit.MICROS);
         return cause.tracking().group().mentions().messages().values().stream().anyMatch(at -> !at.isBefore(since));
     }
 
-    private static Instant waveOf(Life cause) {
+    private static Instant waveOf(StoredAlert cause) {
         Instant began = Outage.isAbout(cause.alert())
                 ? Outage.beganOf(cause.alert())
                 : cause.tracking().holds().stream()
-                        .map(Tracking.Hold::since)
+                        .map(LifecycleState.Hold::since)
                         .min(Comparator.naturalOrder())
                         .orElse(cause.alert().since());
         return began.truncatedTo(ChronoUnit.SECONDS);
     }
 
     /** The alert about a server that reports seldom begins long after its loss. */
-    private Instant began(Life life) {
+    private Instant began(StoredAlert life) {
         Alert alert = life.alert();
         Source source = alert.node() != null && alert.alertType().startsWith("node_")
                 ? session.sources().node(alert.node())
@@ -265,7 +265,7 @@ public final class Justifications {
     }
 
     /** Whether the messages about one alert were planned for the whole route of another, which may be the same. */
-    private boolean hasReached(Life speaker, Life life, Instant now) {
+    private boolean hasReached(StoredAlert speaker, StoredAlert life, Instant now) {
         return route(life, now).stream()
                 .allMatch(name -> knows(speaker, name, now) && !isOutOfDate(speaker, life, name, now));
     }
@@ -274,19 +274,20 @@ public final class Justifications {
      * Whether no receiver of a name has a critical page as its last word. This can only take a justification away. The teams of a cause may
      * have responded for it, and their consequences are judged one by one.
      */
-    private boolean isOutOfDate(Life speaker, Life life, String name, Instant now) {
+    private boolean isOutOfDate(StoredAlert speaker, StoredAlert life, String name, Instant now) {
         List<String> names = List.of(name, speaker.tracking().paging().people().getOrDefault(name, name));
-        List<LastWord> words = recipients.get().of(speaker.alert(), Severity.CRITICAL, names, now).keySet().stream()
-                .map(receiver -> LastWord.of(speaker, receiver))
-                .filter(Objects::nonNull)
-                .toList();
+        List<LastNotification> words =
+                recipients.get().of(speaker.alert(), Severity.CRITICAL, names, now).keySet().stream()
+                        .map(receiver -> LastNotification.of(speaker, receiver))
+                        .filter(Objects::nonNull)
+                        .toList();
         boolean hasTeams = speaker == life && !life.tracking().affected().isEmpty();
         return !words.isEmpty()
                 && !speaker.tracking().isNormal()
                 && words.stream().noneMatch(word -> word.rings(Severity.CRITICAL) || hasTeams && word.isTaken());
     }
 
-    private boolean knows(Life speaker, String name, Instant now) {
+    private boolean knows(StoredAlert speaker, String name, Instant now) {
         Set<String> heard = speaker.tracking().heard();
         return heard.contains(name)
                 || speaker.tracking().passedOver().contains(name)
@@ -295,7 +296,7 @@ public final class Justifications {
     }
 
     /** The names on the route of an alert that lead to a receiver now, without those that wait for the delay of their row. */
-    private Set<String> route(Life life, Instant now) {
+    private Set<String> route(StoredAlert life, Instant now) {
         Set<String> names = resolve(life, delays.routes(life));
         names.removeIf(
                 name -> recipients.get().of(life.alert(), List.of(name), now).isEmpty());
@@ -303,7 +304,7 @@ public final class Justifications {
     }
 
     /** Names as they apply to an alert, whose labels may choose the target of a receiver. */
-    private Set<String> resolve(Life life, Set<String> names) {
+    private Set<String> resolve(StoredAlert life, Set<String> names) {
         Set<String> resolved = new HashSet<>(recipients.get().withoutPeople(life.alert(), names));
         names.stream().filter(recipients.get()::isOnCall).forEach(resolved::add);
         return withoutLog(resolved);

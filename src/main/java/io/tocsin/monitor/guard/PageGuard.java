@@ -2,12 +2,12 @@ package io.tocsin.monitor.guard;
 
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.registry.StepBuilder;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -53,7 +53,7 @@ public final class PageGuard implements AlertFollower {
     }
 
     @Override
-    public void replaced(Life before, Life after) {
+    public void replaced(StoredAlert before, StoredAlert after) {
         if (after != null && isHeldBack(after)) {
             held.add(after.alert().id());
         } else if (before != null && held.remove(before.alert().id())) {
@@ -62,7 +62,7 @@ public final class PageGuard implements AlertFollower {
     }
 
     /** Whether a critical alert fails, and neither a message about itself nor an acknowledgement of its own says that people know. */
-    private static boolean isHeldBack(Life life) {
+    private static boolean isHeldBack(StoredAlert life) {
         if (life.alert().severity() != Severity.CRITICAL
                 || life.alert().state() == AlertState.PENDING
                 || life.tracking().isNormal()) {
@@ -90,7 +90,7 @@ public final class PageGuard implements AlertFollower {
     }
 
     /** The alerts to release now, in the order of their ids. Call it when all else has settled. */
-    public List<Life> overdue(Instant now) {
+    public List<StoredAlert> overdue(Instant now) {
         if (held.isEmpty()) {
             nextLook = null;
         } else if (nextLook == null) {
@@ -102,9 +102,9 @@ public final class PageGuard implements AlertFollower {
         }
         nextLook = now.plus(EVERY);
         Look look = new Look(now, alerts.step());
-        Map<String, Life> due = new TreeMap<>();
+        Map<String, StoredAlert> due = new TreeMap<>();
         for (String id : List.copyOf(held)) {
-            Life life = alerts.life(id);
+            StoredAlert life = alerts.life(id);
             if (life == null || !justifications.isRouted(life) && life.alert().suppression() == null) {
                 held.remove(id);
                 unjustified.remove(id);
@@ -115,7 +115,7 @@ public final class PageGuard implements AlertFollower {
             }
         }
         // the message about a cause that is released stands for its consequences
-        List<Life> released = due.values().stream()
+        List<StoredAlert> released = due.values().stream()
                 .filter(life -> !isBelowOneOf(life, due.keySet()))
                 .toList();
         due.keySet().forEach(unjustified::remove);
@@ -123,9 +123,9 @@ public final class PageGuard implements AlertFollower {
     }
 
     /** Of alerts that hold one another back in a circle, none counts as below the others. */
-    private boolean isBelowOneOf(Life life, Set<String> ids) {
+    private boolean isBelowOneOf(StoredAlert life, Set<String> ids) {
         Set<String> above = new HashSet<>();
-        Life next = life;
+        StoredAlert next = life;
         while (next != null
                 && Suppression.isConsequence(next.alert())
                 && above.add(next.alert().suppression().id())) {

@@ -1,16 +1,16 @@
 package io.tocsin.monitor.guard;
 
 import io.tocsin.evaluate.SessionView;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.BoundedMap;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Source;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.StoredAlert;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ public final class PromiseExceptions {
     private static final Set<String> LOSSES = Set.of("node_failure", SILENT);
 
     private final SessionView session;
-    private final Function<String, Life> open;
+    private final Function<String, StoredAlert> open;
     private final Supplier<SilenceIndex> silences;
 
     /** Whether a rule is a default one, by its title. */
@@ -41,7 +41,7 @@ public final class PromiseExceptions {
      * @param open an open alert by its id; null if there is none
      * @param silences gives the silences in force
      */
-    public PromiseExceptions(SessionView session, Function<String, Life> open, Supplier<SilenceIndex> silences) {
+    public PromiseExceptions(SessionView session, Function<String, StoredAlert> open, Supplier<SilenceIndex> silences) {
         this.session = session;
         this.open = open;
         this.silences = silences;
@@ -121,7 +121,7 @@ public final class PromiseExceptions {
                 .filter(seen::add)
                 .map(open)
                 .filter(above -> above != null && !Outage.isAbout(above.alert()))
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .anyMatch(
                         above -> above.id().equals(cause.id()) ? standsFor(cause, alert) : leadsTo(above, cause, seen));
     }

@@ -1,10 +1,10 @@
 package io.tocsin.monitor.health;
 
 import io.tocsin.bus.Address;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.membership.AgreedClock;
 import io.tocsin.model.Text;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.tocsin.monitor.health;
 
 import io.tocsin.bus.Address;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.membership.Membership;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.Objects;

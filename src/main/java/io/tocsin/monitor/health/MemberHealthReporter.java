@@ -1,8 +1,8 @@
 package io.tocsin.monitor.health;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.membership.MemberState;
 import io.tocsin.membership.Membership;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Supplier;

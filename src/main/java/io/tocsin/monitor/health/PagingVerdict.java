@@ -1,6 +1,6 @@
 package io.tocsin.monitor.health;
 
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.port.ReceiversResponse;
 import io.tocsin.monitor.simulate.PagingRoute;

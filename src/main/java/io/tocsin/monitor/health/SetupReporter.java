@@ -1,6 +1,5 @@
 package io.tocsin.monitor.health;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.membership.MemberSetup;
 import io.tocsin.membership.Membership;
@@ -10,6 +9,7 @@ import io.tocsin.monitor.query.TimeLimitedExecutor;
 import io.tocsin.monitor.simulate.CriticalRouting;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,13 +1,13 @@
 package io.tocsin.monitor.health;
 
 import io.tocsin.bus.Address;
-import io.tocsin.bus.LogFamily;
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.membership.MemberView;
 import io.tocsin.membership.Membership;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.sources.TelemetryBatch;
 import io.tocsin.store.ProcessLiveness;
 import io.vertx.core.eventbus.EventBus;
 import java.time.Clock;

@@ -1,11 +1,11 @@
 package io.tocsin.monitor.lane;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.stuck.WorkTracker;
 import io.tocsin.membership.Ownership;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.PresentState;
 import io.tocsin.monitor.evidence.ChangedRules;

@@ -4,7 +4,6 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.stuck.StuckWorkDetector;
 import io.tocsin.evaluate.stuck.WorkTracker;
-import io.tocsin.model.Life;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.MonitorSettings;
@@ -12,6 +11,7 @@ import io.tocsin.monitor.PresentState;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.store.ClusterSnapshot;
 import io.tocsin.store.Store;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -62,7 +62,11 @@ final class ClusterRestorer {
      * @param former the monitor to succeed; null to restore the cluster from the store
      */
     record Plan(
-            RuleSet rules, MonitorSettings settings, SeriesLimit series, Predicate<Life> rulesChanged, Former former) {}
+            RuleSet rules,
+            MonitorSettings settings,
+            SeriesLimit series,
+            Predicate<StoredAlert> rulesChanged,
+            Former former) {}
 
     /**
      * A monitor that was closed as the clock has jumped.

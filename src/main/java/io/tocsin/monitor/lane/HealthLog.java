@@ -1,11 +1,11 @@
 package io.tocsin.monitor.lane;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.QuorumStatus;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
+import io.tocsin.platform.log.LogFamily;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package io.tocsin.monitor.lane;
 
 import io.micrometer.core.instrument.Counter;
 import io.tocsin.bus.Failure;
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesGrowth;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.RuleChange;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.sources.TelemetryBatch;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

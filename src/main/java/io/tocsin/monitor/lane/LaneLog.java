@@ -1,9 +1,9 @@
 package io.tocsin.monitor.lane;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.platform.log.LogFamily;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;

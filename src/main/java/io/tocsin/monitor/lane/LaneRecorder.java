@@ -1,15 +1,12 @@
 package io.tocsin.monitor.lane;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.StateBlocks;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Because;
-import io.tocsin.model.Footprint;
-import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.PresentState;
@@ -19,9 +16,12 @@ import io.tocsin.monitor.port.Command;
 import io.tocsin.record.RecordedSettings;
 import io.tocsin.record.Recorder;
 import io.tocsin.record.RecordingEntry;
+import io.tocsin.sources.HeapEstimate;
 import io.tocsin.store.ClusterSnapshot;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreException;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -191,7 +191,7 @@ final class LaneRecorder {
 
     void command(ClusterMonitor monitor, Command command, Instant now) {
         if (recording != null) {
-            Life life = monitor.registry().life(command.alertId());
+            StoredAlert life = monitor.registry().life(command.alertId());
             recording.add(new RecordingEntry.Command(
                     recording.lane(),
                     now,
@@ -235,26 +235,26 @@ final class LaneRecorder {
                 .mapToLong(LaneRecorder::text)
                 .sum();
         long ofSources = snapshot.sources().stream()
-                .mapToLong(source -> Footprint.text(source.labels()))
+                .mapToLong(source -> HeapEstimate.text(source.labels()))
                 .sum();
         return ofAlerts
                 + ofSources
-                + Footprint.text(snapshot.readings())
+                + HeapEstimate.text(snapshot.readings())
                 + (resume == null
                         ? 0
                         : resume.readings().stream()
-                                .mapToLong(Footprint::excess)
+                                .mapToLong(HeapEstimate::excess)
                                 .sum());
     }
 
-    private static long text(Life life) {
+    private static long text(StoredAlert life) {
         Alert alert = life.alert();
         return ALERT_TEXT
-                + Footprint.text(alert.labels())
-                + Footprint.text(alert.nodeLabels())
-                + 2 * Footprint.text(alert.message())
+                + HeapEstimate.text(alert.labels())
+                + HeapEstimate.text(alert.nodeLabels())
+                + 2 * HeapEstimate.text(alert.message())
                 + life.because().stream()
-                        .mapToLong(because -> Footprint.text(because.facts()))
+                        .mapToLong(because -> HeapEstimate.text(because.facts()))
                         .sum();
     }
 
@@ -278,9 +278,9 @@ final class LaneRecorder {
         Map<String, String> texts = new HashMap<>();
         // each read of an unavailable store would block the lane for seconds
         boolean mayRead = store.reachable();
-        for (Life life : snapshot.open()) {
+        for (StoredAlert life : snapshot.open()) {
             String hash = life.alert().ruleHash();
-            for (Because because : life.because()) {
+            for (StoredFinding because : life.because()) {
                 String name = because.rule().name();
                 String key = RecordingEntry.Opened.ruleTextKey(hash, name);
                 if (hash.equals(inForce.hash())) {

@@ -3,7 +3,7 @@ package io.tocsin.monitor.lane;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
-import io.tocsin.model.LabelMapping;
+import io.tocsin.labels.LabelMapping;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.TelemetrySettings;

@@ -2,7 +2,6 @@ package io.tocsin.monitor.lane;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.stuck.StuckWorkDetector;
@@ -10,6 +9,7 @@ import io.tocsin.evaluate.stuck.WorkTracker;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.query.ChartLimit;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,16 +1,16 @@
 package io.tocsin.monitor.lane;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Lifecycle;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -38,9 +38,9 @@ final class LostEnds {
     }
 
     /** The transaction that ends a stored alert. */
-    Transaction end(Life stored) {
+    Transaction end(StoredAlert stored) {
         Decision.Changed ended = (Decision.Changed) new Lifecycle(stored.alert().ruleHash())
-                .decide(stored, new Signal.Gone(Cause.RESTORE, REASON, null), now);
+                .decide(stored, new Signal.Gone(TransitionCause.RESTORE, REASON, null), now);
         Alert alert = ended.life().alert();
         boolean endsIncident = alert.incidentId() != null && !openIncidents.contains(alert.incidentId());
         List<Notification> resolves = stored.tracking().heard().stream()

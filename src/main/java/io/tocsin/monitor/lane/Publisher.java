@@ -6,7 +6,6 @@ import io.tocsin.bus.Address;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.TelemetryJson;
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.DebugTrace;
@@ -16,13 +15,15 @@ import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.PerformanceAnalysis;
 import io.tocsin.model.ResourceUsage;
-import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.Severity;
 import io.tocsin.model.SystemState;
-import io.tocsin.model.TargetLabels;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.monitor.registry.Step;
+import io.tocsin.sources.SeriesEnd;
+import io.tocsin.sources.TargetLabels;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.json.HistoryJson;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -132,7 +133,7 @@ final class Publisher {
         if (change.transition().kind() == ChangeKind.ACKNOWLEDGED) {
             bus.publish(Address.ALERT_ACK, AlertJson.ack(alert));
         } else if (change.transition().kind() == ChangeKind.ESCALATED) {
-            bus.publish(Address.ALERT_ESCALATION, AlertJson.escalation(alert, change.transition()));
+            bus.publish(Address.ALERT_ESCALATION, HistoryJson.escalation(alert, change.transition()));
         }
     }
 

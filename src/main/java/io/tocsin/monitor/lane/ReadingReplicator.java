@@ -3,17 +3,17 @@ package io.tocsin.monitor.lane;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.model.Head;
-import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.record.PackedTelemetry;
 import io.tocsin.record.RecordingException;
+import io.tocsin.sources.SeenSource;
 import io.tocsin.store.ClusterSnapshot;
 import io.tocsin.store.Store;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -96,7 +96,7 @@ final class ReadingReplicator {
             return List.of();
         }
         Instant copiedAt = newest.isBefore(now) ? newest : now;
-        List<Life> lives = new ArrayList<>(stored.open());
+        List<StoredAlert> lives = new ArrayList<>(stored.open());
         lives.addAll(store.history().endedSince(cluster, copiedAt.minus(MAX_LAG)));
         return AlertEvidence.withoutCleared(readings, lives);
     }

@@ -3,7 +3,6 @@ package io.tocsin.monitor.lane;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.ClusterMonitor;
@@ -11,6 +10,7 @@ import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class RuleChangeWarmup {
 
     private RuleChangeWarmup(ClusterMonitor monitor) {
         this.settings = monitor.settings();
-        List<Life> open =
+        List<StoredAlert> open =
                 monitor.registry().openLives().stream().limit(MAX_SIZE).toList();
         this.snapshot = ClusterSnapshot.of(monitor.epoch(), open);
         this.readings = new ArrayList<>(Math.min(MAX_SIZE, monitor.session().size()));

@@ -2,11 +2,11 @@ package io.tocsin.monitor.lane;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.evaluate.StateBlocks;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.registry.Step;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.store.FencedException;
 import io.tocsin.store.Store;
 import io.vertx.core.Context;

@@ -1,11 +1,11 @@
 package io.tocsin.monitor.lane;
 
 import io.tocsin.membership.Ownership;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.store.FencedException;
 import io.tocsin.store.Store;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

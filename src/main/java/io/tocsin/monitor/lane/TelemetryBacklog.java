@@ -1,7 +1,7 @@
 package io.tocsin.monitor.lane;
 
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.record.RecordingException;
+import io.tocsin.sources.TelemetryBatch;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,18 +3,18 @@ package io.tocsin.monitor.likely;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.model.Alert;
 import io.tocsin.model.BoundedMap;
-import io.tocsin.model.Cause;
 import io.tocsin.model.GroupLink;
-import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
-import io.tocsin.model.LastWord;
-import io.tocsin.model.Life;
 import io.tocsin.model.Text;
-import io.tocsin.model.Tracking;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.causes.LikelyLinks;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.LastNotification;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -82,17 +82,17 @@ public final class AlertGroups {
     }
 
     /** Handles what has changed or is due, and returns the ids of the alerts that it has changed. The rules have to fire if there are any. */
-    public List<String> update(Cause trigger, Instant now) {
+    public List<String> update(TransitionCause trigger, Instant now) {
         List<String> changed = new ArrayList<>();
         // causes come first; of two alerts that explain each other, the later one comes first and follows
-        List<Life> due = new ArrayList<>(agenda.drain());
-        due.sort(Comparator.comparing(links::placeInChain).thenComparing(Life.OLDEST_FIRST.reversed()));
-        for (Life one : due) {
+        List<StoredAlert> due = new ArrayList<>(agenda.drain());
+        due.sort(Comparator.comparing(links::placeInChain).thenComparing(StoredAlert.OLDEST_FIRST.reversed()));
+        for (StoredAlert one : due) {
             String id = one.alert().id();
-            Life before = alerts.life(id);
+            StoredAlert before = alerts.life(id);
             if (before != null) {
                 review(before, trigger, now);
-                Life after = alerts.life(id);
+                StoredAlert after = alerts.life(id);
                 if (before.alert().revision() != after.alert().revision()
                         || before.tracking().group().paused()
                                 != after.tracking().group().paused()) {
@@ -103,7 +103,7 @@ public final class AlertGroups {
         return changed;
     }
 
-    private void review(Life life, Cause trigger, Instant now) {
+    private void review(StoredAlert life, TransitionCause trigger, Instant now) {
         String id = life.alert().id();
         GroupState state = life.tracking().group();
         if (!life.alert().acknowledged() && (state.cover() != null || state.response() != null)) {
@@ -138,14 +138,14 @@ public final class AlertGroups {
     }
 
     /** Keeps an alert with its leader and under its acknowledgement, or lets it wait, or releases it. */
-    private void goOn(Life life, Cause trigger, Instant now) {
+    private void goOn(StoredAlert life, TransitionCause trigger, Instant now) {
         boolean outlastsCause = outlastsCause(life, now);
         if (!outlastsCause && !life.link().follows()) {
             stopWaiting(life, now);
             return;
         }
-        Life leader = outlastsCause ? null : leaders.forFollower(life, now);
-        Life present = alerts.life(life.link().leaderId());
+        StoredAlert leader = outlastsCause ? null : leaders.forFollower(life, now);
+        StoredAlert present = alerts.life(life.link().leaderId());
         if (leader != null) {
             if (present == null && life.link().sharesIncident() && !isInIncident(leader, life)) {
                 agenda.leftInIncident(life.alert().id());
@@ -161,7 +161,7 @@ public final class AlertGroups {
             store(alone(life, false));
         } else if (outlastsCause
                 || leaders.isOver(present, life, now)
-                || trigger != Cause.RULES && leaders.goesOnLeading(present, life, now)) {
+                || trigger != TransitionCause.RULES && leaders.goesOnLeading(present, life, now)) {
             // in the last case only their link has ended, as when a disk has room again before its alert resolves
             waitOrRelease(life, trigger, now);
         } else if (life.tracking().group().paused()
@@ -183,7 +183,7 @@ public final class AlertGroups {
     }
 
     /** Whether a follower is in the incident of a leader that is silenced or acknowledged, so that nobody is called for that incident. */
-    private static boolean isIncidentAnswered(Life leader, Life follower) {
+    private static boolean isIncidentAnswered(StoredAlert leader, StoredAlert follower) {
         return leader != null
                 && follower.link().sharesIncident()
                 && !follower.alert().acknowledged()
@@ -194,9 +194,9 @@ public final class AlertGroups {
     }
 
     /** Whether an alert has its acknowledgement from a cause that is repaired, or that has itself outlasted a repair and pages again. */
-    private boolean outlastsCause(Life life, Instant now) {
+    private boolean outlastsCause(StoredAlert life, Instant now) {
         GroupState.Cover cover = life.tracking().group().cover();
-        Life covering = cover == null ? null : alerts.life(cover.alertId());
+        StoredAlert covering = cover == null ? null : alerts.life(cover.alertId());
         return cover != null
                 && cover.untilRepair()
                 && (leaders.isOver(covering, life, now) || !covering.alert().acknowledged());
@@ -206,7 +206,7 @@ public final class AlertGroups {
      * The wait after a repair also runs during a silence, so that an alert which has had its time pages when the silence ends. If a cause
      * fails again meanwhile, it counts from the last repair.
      */
-    private void waitBehindSilence(Life life, Instant now) {
+    private void waitBehindSilence(StoredAlert life, Instant now) {
         if (!life.alert().suppression().isByAlert()) {
             boolean isRepaired = outlastsCause(life, now)
                     && links.causes(life).stream().allMatch(cause -> leaders.isOver(cause, life, now));
@@ -218,8 +218,8 @@ public final class AlertGroups {
      * A leader that ends within the delay of its row has paged nobody, so its follower waits only for its own delay. The same holds for two
      * alerts that are routed to nobody until the hours of a row begin.
      */
-    private boolean isStillUnannounced(Life follower) {
-        Tracking tracking = follower.tracking();
+    private boolean isStillUnannounced(StoredAlert follower) {
+        LifecycleState tracking = follower.tracking();
         return (tracking.schedule().delayEnd() != null
                         || tracking.group().awaitedBy().isEmpty() && !leaders.notifiesSomebody(follower))
                 && tracking.schedule().rows().stream()
@@ -228,7 +228,7 @@ public final class AlertGroups {
                 && tracking.heard().stream().allMatch(RowRouting.LOG::equals);
     }
 
-    private void waitOrRelease(Life life, Cause trigger, Instant now) {
+    private void waitOrRelease(StoredAlert life, TransitionCause trigger, Instant now) {
         GroupState.Repair wait = repairs.of(life, now);
         if (RepairWait.isOver(wait, life, now)) {
             release(
@@ -242,11 +242,11 @@ public final class AlertGroups {
         }
     }
 
-    private void stopWaiting(Life life, Instant now) {
+    private void stopWaiting(StoredAlert life, Instant now) {
         storeWait(life, null, now);
     }
 
-    private void storeWait(Life life, GroupState.Repair wait, Instant now) {
+    private void storeWait(StoredAlert life, GroupState.Repair wait, Instant now) {
         if (!Objects.equals(wait, life.tracking().group().repair())) {
             store(life.with(life.tracking().group().waiting(wait)));
             alerts.schedule(life.alert().key(), now);
@@ -259,7 +259,7 @@ public final class AlertGroups {
      * @param why one line for people
      * @param anew whether its escalation begins at level 0
      */
-    public void release(Life life, String why, boolean anew, Cause trigger, Instant now) {
+    public void release(StoredAlert life, String why, boolean anew, TransitionCause trigger, Instant now) {
         String id = life.alert().id();
         alerts.command(
                 life.with(life.tracking().group().answered(null, null).waiting(null)),
@@ -275,7 +275,7 @@ public final class AlertGroups {
      * @param leader null to have it page by itself
      * @param fresh whether it is about to be announced
      */
-    private void join(Life life, Life leader, boolean fresh, Cause trigger, Instant now) {
+    private void join(StoredAlert life, StoredAlert leader, boolean fresh, TransitionCause trigger, Instant now) {
         if (leader == null) {
             store(alone(life, true));
             return;
@@ -284,7 +284,7 @@ public final class AlertGroups {
         // the rules may have withdrawn the link by the time of the repair
         Duration waitAfter = links.waitAfterCause(life);
         state = fresh || waitAfter != null ? state.waitingAfter(waitAfter) : state;
-        Life joined = life.with(fresh ? state.waiting(null) : state)
+        StoredAlert joined = life.with(fresh ? state.waiting(null) : state)
                 .with(life.link().following(leader.alert().id()));
         if (leader.alert().id().equals(life.link().leaderId())) {
             store(joined);
@@ -302,7 +302,7 @@ public final class AlertGroups {
      *
      * @param pages whether it is about to be announced
      */
-    private Life alone(Life life, boolean pages) {
+    private StoredAlert alone(StoredAlert life, boolean pages) {
         GroupLink link = life.link();
         if (!link.follows()) {
             return life;
@@ -315,7 +315,7 @@ public final class AlertGroups {
         if (mayLeave && pages && !isTaken) {
             reopenedBy.put(incident, life.alert().id());
         }
-        Life apart = mayLeave && isTaken ? withOwnIncident(life) : life;
+        StoredAlert apart = mayLeave && isTaken ? withOwnIncident(life) : life;
         return apart.with(apart.link().following(null))
                 .with(apart.tracking()
                         .group()
@@ -324,49 +324,50 @@ public final class AlertGroups {
                         .waiting(null));
     }
 
-    private static boolean isInIncident(Life other, Life life) {
+    private static boolean isInIncident(StoredAlert other, StoredAlert life) {
         return !other.alert().id().equals(life.alert().id())
                 && Objects.equals(other.alert().incidentId(), life.alert().incidentId());
     }
 
     /** A follower may have opened the shared incident at a receiver of its own, such as that of a team. Its leader then has to end it there. */
-    private void leaveToLeader(Life life) {
-        Life leader = alerts.life(life.link().leaderId());
+    private void leaveToLeader(StoredAlert life) {
+        StoredAlert leader = alerts.life(life.link().leaderId());
         if (leader == null || !isInIncident(leader, life)) {
             return;
         }
-        Tracking old = leader.tracking();
+        LifecycleState old = leader.tracking();
         Set<String> heard = new HashSet<>(old.heard());
-        Map<String, LastWord> words = new HashMap<>(old.paging().lastWords());
+        Map<String, LastNotification> words = new HashMap<>(old.paging().lastWords());
         for (String receiver : life.tracking().heard()) {
             if (keepsIncidents.test(receiver) && heard.add(receiver)) {
                 words.put(
                         receiver,
-                        new LastWord(LastWord.Kind.LAPSED, life.alert().severity()));
+                        new LastNotification(
+                                LastNotification.Kind.LAPSED, life.alert().severity()));
             }
         }
         if (heard.size() > old.heard().size()) {
-            Tracking more = old.withReceivers(heard, old.passedOver(), old.reminders())
+            LifecycleState more = old.withReceivers(heard, old.passedOver(), old.reminders())
                     .with(old.paging().withLastWords(words));
-            store(new Life(leader.alert(), more, leader.because()));
+            store(new StoredAlert(leader.alert(), more, leader.because()));
         }
     }
 
-    private Life withOwnIncident(Life life) {
+    private StoredAlert withOwnIncident(StoredAlert life) {
         leaveToLeader(life);
         Alert alert = life.alert();
-        Tracking old = life.tracking();
+        LifecycleState old = life.tracking();
         Set<String> heard = new HashSet<>(old.heard());
         heard.removeIf(keepsIncidents);
-        return new Life(
+        return new StoredAlert(
                 alert.in(Incident.of(alert).withId(alert.id()).with(life.link().sharingIncident(false))),
                 old.withReceivers(heard, old.passedOver(), old.reminders()),
                 life.because());
     }
 
     /** A follower may have been named only in the message of its cause, which reads as handled once that is silenced, or acknowledged by another team. */
-    private void tellIfLeftOut(Life life, Cause trigger, Instant now) {
-        Life cause = alerts.life(life.link().causeId());
+    private void tellIfLeftOut(StoredAlert life, TransitionCause trigger, Instant now) {
+        StoredAlert cause = alerts.life(life.link().causeId());
         if (cause != null
                 && agenda.isJustAnswered(cause)
                 && life.link().follows()
@@ -378,9 +379,9 @@ public final class AlertGroups {
         }
     }
 
-    private void pageIfUnnamed(Life life, Cause trigger, Instant now) {
+    private void pageIfUnnamed(StoredAlert life, TransitionCause trigger, Instant now) {
         GroupState state = life.tracking().group();
-        Life leader = alerts.life(life.link().leaderId());
+        StoredAlert leader = alerts.life(life.link().leaderId());
         if (state.unnamedSince() == null
                 || state.unnamedSince().plus(UNNAMED_FOR).isAfter(now)
                 || leader == null
@@ -393,12 +394,13 @@ public final class AlertGroups {
         boolean mayLeave = life.link().sharesIncident()
                 && (isInIncident(leader, life)
                         || alerts.openLives().stream().anyMatch(other -> isInIncident(other, life)));
-        Life apart = mayLeave ? withOwnIncident(life) : life.with(life.link().sharingIncident(false));
+        StoredAlert apart =
+                mayLeave ? withOwnIncident(life) : life.with(life.link().sharingIncident(false));
         String why = "no incident or call has named it for " + Text.duration(UNNAMED_FOR);
         alerts.command(apart.with(state.unnamed(null, true)), new Signal.Reroute(why, trigger), now);
     }
 
-    private void store(Life life) {
+    private void store(StoredAlert life) {
         if (life != alerts.life(life.alert().id())) {
             alerts.replaceAndStore(life);
         }

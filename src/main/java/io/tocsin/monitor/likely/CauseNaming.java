@@ -1,17 +1,17 @@
 package io.tocsin.monitor.likely;
 
-import io.tocsin.model.AlertPhase;
+import io.tocsin.display.EffectsText;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
-import io.tocsin.model.EffectsText;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
-import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.causes.LikelyLinks;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.ShownAlert;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -36,9 +36,9 @@ final class CauseNaming {
     }
 
     /** Notes the likely cause of an alert for its messages, whether the two are in one group or not. */
-    void nameCause(Life life, Cause trigger, Instant now) {
-        List<Life> pending = wording.pendingCauses(life).toList();
-        Life cause = links.blamed(life).stream()
+    void nameCause(StoredAlert life, TransitionCause trigger, Instant now) {
+        List<StoredAlert> pending = wording.pendingCauses(life).toList();
+        StoredAlert cause = links.blamed(life).stream()
                 .filter(one -> (one.alert().state() != AlertState.PENDING || pending.contains(one))
                         && !GroupWording.isQuietEcho(one, life)
                         && (!one.tracking().isNormal()
@@ -61,7 +61,7 @@ final class CauseNaming {
         if (cause == null) {
             alerts.replaceAndStore(life.with(life.link().withCause(null, null)));
         } else {
-            Life named = life.with(life.link().withCause(causeId, EffectsText.of(cause.alert(), life.alert())));
+            StoredAlert named = life.with(life.link().withCause(causeId, EffectsText.of(cause.alert(), life.alert())));
             alerts.commandQuietly(
                     named, new Signal.Reroute("probably because of " + Incident.name(cause.alert()), trigger), now);
         }
@@ -73,8 +73,8 @@ final class CauseNaming {
      *
      * @return when to call it again; null if nothing waits
      */
-    Instant tellPendingCause(Life life, Cause trigger, Instant now) {
-        Life cause = alerts.life(life.link().causeId());
+    Instant tellPendingCause(StoredAlert life, TransitionCause trigger, Instant now) {
+        StoredAlert cause = alerts.life(life.link().causeId());
         if (cause == null
                 || cause.alert().state() != AlertState.PENDING
                 || life.link().follows()

@@ -4,14 +4,14 @@ import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
 import io.tocsin.model.GroupLink;
-import io.tocsin.model.GroupState;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -52,7 +52,7 @@ public final class GroupAgenda implements AlertFollower {
     }
 
     @Override
-    public void replaced(Life before, Life after) {
+    public void replaced(StoredAlert before, StoredAlert after) {
         index(before, after);
         if (after != null
                 && after.phase().mayNotify()
@@ -77,7 +77,7 @@ public final class GroupAgenda implements AlertFollower {
         }
     }
 
-    private void index(Life before, Life after) {
+    private void index(StoredAlert before, StoredAlert after) {
         above(before)
                 .forEach(id -> dependents.computeIfPresent(
                         id, (any, ids) -> ids.remove(before.alert().id()) && ids.isEmpty() ? null : ids));
@@ -87,7 +87,7 @@ public final class GroupAgenda implements AlertFollower {
                         .add(after.alert().id()));
     }
 
-    private static List<String> above(Life life) {
+    private static List<String> above(StoredAlert life) {
         GroupState.Cover cover = life == null ? null : life.tracking().group().cover();
         return life == null || cover == null && !life.link().follows()
                 ? List.of()
@@ -97,13 +97,13 @@ public final class GroupAgenda implements AlertFollower {
     }
 
     @Override
-    public void changed(Decision.Changed change, Life stored, Cause cause, Instant now) {
+    public void changed(Decision.Changed change, StoredAlert stored, TransitionCause cause, Instant now) {
         changed(stored.alert().id());
     }
 
     /** Notes that an alert, its readings, its routes or its links may have changed. */
     public void changed(String alertId) {
-        Life life = alerts.life(alertId);
+        StoredAlert life = alerts.life(alertId);
         if (session.concluded().hasGuessed() || dependents.containsKey(alertId) || life != null && takesPart(life)) {
             changed.add(alertId);
         }
@@ -111,20 +111,20 @@ public final class GroupAgenda implements AlertFollower {
 
     /** Notes that the findings of a key have changed. That matters only to an alert that counts its readings. */
     public void readingArrived(AlertKey key) {
-        Life life = alerts.life(key);
+        StoredAlert life = alerts.life(key);
         if (life != null && life.tracking().group().repair() != null) {
             changed.add(life.alert().id());
         }
     }
 
-    private static boolean takesPart(Life life) {
+    private static boolean takesPart(StoredAlert life) {
         return !life.link().equals(GroupLink.NONE)
                 || life.tracking().group().cover() != null
                 || life.tracking().group().response() != null;
     }
 
     /** The alerts to look at: those that have changed, and all whose group or likely cause may change with them. */
-    List<Life> drain() {
+    List<StoredAlert> drain() {
         if (changed.isEmpty()) {
             return List.of();
         }
@@ -140,7 +140,7 @@ public final class GroupAgenda implements AlertFollower {
                     .flatMap(Set::stream)
                     .filter(changed::add)
                     .forEach(next::add);
-            Life life = alerts.life(id);
+            StoredAlert life = alerts.life(id);
             if (life != null && life.tracking().group().response() != null) {
                 // its acknowledgement may cover these
                 Stream.of(life.link().leaderId(), life.link().causeId())
@@ -149,7 +149,7 @@ public final class GroupAgenda implements AlertFollower {
             }
         }
         changed.addAll(causes);
-        List<Life> lives = changed.stream()
+        List<StoredAlert> lives = changed.stream()
                 .map(alerts::life)
                 .filter(life -> life != null && life.alert().state() != AlertState.PENDING)
                 .filter(life -> takesPart(life)
@@ -161,7 +161,7 @@ public final class GroupAgenda implements AlertFollower {
     }
 
     /** The open alerts that follow one, or that its acknowledgement covers, in the order of their ids. */
-    public List<Life> dependents(String alertId) {
+    public List<StoredAlert> dependents(String alertId) {
         return dependents.getOrDefault(alertId, Set.of()).stream()
                 .map(alerts::life)
                 .filter(Objects::nonNull)
@@ -169,7 +169,7 @@ public final class GroupAgenda implements AlertFollower {
     }
 
     /** The open alerts that have the same leader as one, or their acknowledgement from the same alert. */
-    Stream<Life> siblings(Life life) {
+    Stream<StoredAlert> siblings(StoredAlert life) {
         return above(life).stream().distinct().flatMap(id -> dependents(id).stream());
     }
 
@@ -179,7 +179,7 @@ public final class GroupAgenda implements AlertFollower {
     }
 
     /** Whether the receivers of an alert are to hear of its pending cause in the step that is being built. */
-    public boolean tellsCause(Life life) {
+    public boolean tellsCause(StoredAlert life) {
         return withNewCause.contains(life.alert().id());
     }
 
@@ -189,17 +189,17 @@ public final class GroupAgenda implements AlertFollower {
     }
 
     /** Whether an alert was {@linkplain #leftInIncident left in an incident} in the step that is being built. */
-    public boolean isLeftInIncident(Life life) {
+    public boolean isLeftInIncident(StoredAlert life) {
         return leftInIncident.contains(life.alert().id());
     }
 
     /** Whether an alert has fired, risen or been released in the step that is being built, so that nobody was paged for that yet. */
-    public boolean isFresh(Life life) {
+    public boolean isFresh(StoredAlert life) {
         return fresh.contains(life.alert().id());
     }
 
     /** The open alerts that are {@linkplain #isFresh fresh}. */
-    Stream<Life> fresh() {
+    Stream<StoredAlert> fresh() {
         return fresh.stream().map(alerts::life).filter(Objects::nonNull);
     }
 
@@ -209,7 +209,7 @@ public final class GroupAgenda implements AlertFollower {
     }
 
     /** Whether an alert was acknowledged or silenced in the step that is being built. */
-    boolean isJustAnswered(Life life) {
+    boolean isJustAnswered(StoredAlert life) {
         return answered.contains(life.alert().id());
     }
 
@@ -225,7 +225,7 @@ public final class GroupAgenda implements AlertFollower {
     }
 
     /** Whether a follower was {@linkplain #passOver passed over} in the step that is being built. */
-    boolean isPassedOver(Life life) {
+    boolean isPassedOver(StoredAlert life) {
         return passedOver.contains(life.alert().id());
     }
 
@@ -236,7 +236,7 @@ public final class GroupAgenda implements AlertFollower {
     }
 
     /** Notes an alert whose notifications were just planned, as it may have begun to wait for a page of its own. */
-    public void planned(Life life, Instant now) {
+    public void planned(StoredAlert life, Instant now) {
         Instant since = life.tracking().group().unnamedSince();
         if (since != null && life.tracking().group().repair() == null) {
             reviewAt(

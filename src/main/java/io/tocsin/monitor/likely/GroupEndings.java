@@ -1,18 +1,15 @@
 package io.tocsin.monitor.likely;
 
+import io.tocsin.display.EffectsText;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.EffectsText;
 import io.tocsin.model.GroupLink;
-import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
-import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.causes.LikelyLinks;
@@ -22,6 +19,9 @@ import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.ShownAlert;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -57,7 +57,7 @@ public final class GroupEndings implements AlertFollower {
     }
 
     @Override
-    public Life ending(Life life, Instant now) {
+    public StoredAlert ending(StoredAlert life, Instant now) {
         if (isEndTold(life)) {
             uncover(life);
         }
@@ -65,7 +65,7 @@ public final class GroupEndings implements AlertFollower {
     }
 
     /** A follower that has only been named in the messages of others ends without a word. */
-    private static boolean isEndTold(Life life) {
+    private static boolean isEndTold(StoredAlert life) {
         return life.link().follows()
                 ? GroupResponses.hadOwnMessage(life)
                 : life.tracking().heard().stream().anyMatch(one -> !one.equals(RowRouting.LOG));
@@ -75,10 +75,10 @@ public final class GroupEndings implements AlertFollower {
      * Whoever reads that the shop is back is no longer working on it. If a response to Redis still covered its return, that resolution would
      * stay their last word about it, so the return counts as something that they were not shown.
      */
-    private void uncover(Life ended) {
+    private void uncover(StoredAlert ended) {
         Predicate<ShownAlert> isIt = one -> one.type().equals(ended.alert().alertType())
                 && one.subject().equals(ended.alert().subject());
-        List<Life> related = Stream.of(
+        List<StoredAlert> related = Stream.of(
                         Stream.of(ended.link().causeId(), ended.link().leaderId())
                                 .map(alerts::life)
                                 .filter(Objects::nonNull),
@@ -89,7 +89,7 @@ public final class GroupEndings implements AlertFollower {
                 .flatMap(some -> some)
                 .distinct()
                 .toList();
-        for (Life other : related) {
+        for (StoredAlert other : related) {
             GroupState before = other.tracking().group();
             GroupState after = before.with(before.mentions().without((one, at) -> isIt.test(one)))
                     .answered(
@@ -101,17 +101,17 @@ public final class GroupEndings implements AlertFollower {
     }
 
     /** Of 300 sites that come back, one tells the end: the first that resolves while no other still fails. */
-    private Life tellingOnlyIfLast(Life life) {
+    private StoredAlert tellingOnlyIfLast(StoredAlert life) {
         Set<String> waiting = life.tracking().group().awaitedBy();
         if (waiting.isEmpty()) {
             return life;
         }
-        List<Life> others = agenda.siblings(life).toList();
+        List<StoredAlert> others = agenda.siblings(life).toList();
         Set<String> told = new HashSet<>(waiting);
         others.stream()
                 .filter(one -> !one.tracking().isNormal())
                 .forEach(one -> told.removeAll(one.tracking().group().awaitedBy()));
-        for (Life other : others) {
+        for (StoredAlert other : others) {
             Set<String> left = new HashSet<>(other.tracking().group().awaitedBy());
             if (left.removeAll(told)) {
                 alerts.replaceAndStore(awaited(other, left));
@@ -121,7 +121,7 @@ public final class GroupEndings implements AlertFollower {
     }
 
     /** Has the end of an alert told to those who read with the end of another that it still fails. */
-    private void await(Life failing, Life ended) {
+    private void await(StoredAlert failing, StoredAlert ended) {
         // people get no end of an alert whose message a cause has reused
         boolean isTold = Incident.of(ended.alert()).continuedBy() == null;
         Set<String> receivers = new HashSet<>(isTold ? ended.tracking().heard() : Set.of());
@@ -134,13 +134,13 @@ public final class GroupEndings implements AlertFollower {
         }
     }
 
-    private static Life awaited(Life life, Set<String> receivers) {
+    private static StoredAlert awaited(StoredAlert life, Set<String> receivers) {
         return life.with(life.tracking().group().withAwaitedBy(receivers));
     }
 
     /** Has the resolution of an alert name the critical alerts of its fault that still fail, so that it does not read as the end of all. */
-    private Life namingWhatFails(Life life, Instant now) {
-        List<Life> unheard = releasedUnheard(life.alert());
+    private StoredAlert namingWhatFails(StoredAlert life, Instant now) {
+        List<StoredAlert> unheard = releasedUnheard(life.alert());
         if (life.alert().firedAt() == null
                 || unheard.isEmpty()
                         && !session.concluded().hasGuessed()
@@ -148,21 +148,21 @@ public final class GroupEndings implements AlertFollower {
                         && life.tracking().group().mentions().named().isEmpty()) {
             return life;
         }
-        Stream<Life> above = Stream.of(life.link().causeId(), life.link().leaderId())
+        Stream<StoredAlert> above = Stream.of(life.link().causeId(), life.link().leaderId())
                 .map(alerts::life)
                 .filter(Objects::nonNull);
-        Stream<Life> below = Stream.concat(
+        Stream<StoredAlert> below = Stream.concat(
                 session.concluded().likelyConsequences(life.alert().id()).stream()
                         .sorted()
                         .map(alerts::life)
                         .filter(one -> one != null && one.link().causeId() != null),
                 agenda.dependents(life.alert().id()).stream());
         // their links may have ended before the alert, but whoever has read its messages does not know that
-        Stream<Life> named = life.tracking().group().mentions().named().keySet().stream()
+        Stream<StoredAlert> named = life.tracking().group().mentions().named().keySet().stream()
                 .map(one -> alerts.life(new AlertKey(life.alert().cluster(), one.type(), one.subject())))
                 .filter(one -> one != null && one.alert().state() != AlertState.PENDING)
-                .sorted(Life.OLDEST_FIRST);
-        List<Life> failing = Stream.of(above, below, named, unheard.stream())
+                .sorted(StoredAlert.OLDEST_FIRST);
+        List<StoredAlert> failing = Stream.of(above, below, named, unheard.stream())
                 .flatMap(some -> some)
                 .filter(one -> one.alert().severity() == Severity.CRITICAL
                         && (one.phase().mayNotify()
@@ -192,18 +192,18 @@ public final class GroupEndings implements AlertFollower {
         return life.with(life.link().endingWith(waits ? text + ". You are notified again if that lasts" : text));
     }
 
-    private String afterword(List<Life> failing, Life ended, Instant now) {
-        Life first = failing.get(0);
+    private String afterword(List<StoredAlert> failing, StoredAlert ended, Instant now) {
+        StoredAlert first = failing.get(0);
         Instant repaired = Objects.requireNonNullElse(ended.tracking().normalSince(), now);
         Instant proof = EffectsText.isAboutAProbe(first.alert()) ? repaired : repaired.plus(ONE_SCRAPE);
-        List<Alert> named = failing.stream().map(Life::alert).toList();
+        List<Alert> named = failing.stream().map(StoredAlert::alert).toList();
         return ended.alert().hasEndedUnconfirmed() || evidence.confirmedSince(first, proof, Duration.ZERO)
                 ? EffectsText.notBack(named, ended.alert())
                 : EffectsText.notKnownToBeBack(named, ended.alert());
     }
 
     /** The consequences whose release will not reach the readers of their cause, as they are acknowledged or the hours of their row have ended. */
-    private List<Life> releasedUnheard(Alert cause) {
+    private List<StoredAlert> releasedUnheard(Alert cause) {
         Set<String> ids = session.concluded().consequences(cause.id());
         // a server that a lost quorum has kept may go on to an outage, which does not notify again
         boolean handsOverLosses = !ids.isEmpty()
@@ -221,7 +221,7 @@ public final class GroupEndings implements AlertFollower {
                         .toList();
     }
 
-    private static boolean isReleasedElsewhere(Life consequence) {
+    private static boolean isReleasedElsewhere(StoredAlert consequence) {
         return !consequence.alert().stale()
                 && !SeveralNodes.isLoss(consequence.alert())
                 && (consequence.alert().acknowledged()
@@ -245,7 +245,7 @@ public final class GroupEndings implements AlertFollower {
                 && !Rules.wasSent(held);
     }
 
-    private static boolean pagesAfter(Life dependent, Life ended) {
+    private static boolean pagesAfter(StoredAlert dependent, StoredAlert ended) {
         return !dependent.alert().acknowledged()
                 || new GroupState.Cover(ended.alert().id(), true)
                         .equals(dependent.tracking().group().cover());

@@ -1,22 +1,22 @@
 package io.tocsin.monitor.likely;
 
 import io.tocsin.evaluate.routes.RowRouting;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Ack;
-import io.tocsin.model.AffectedTeam;
-import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
-import io.tocsin.model.OutageResponse;
-import io.tocsin.model.ShownAlert;
-import io.tocsin.model.WayKind;
 import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.causes.LikelyLinks;
 import io.tocsin.monitor.coverage.ResponseCoverage;
 import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.silence.AccountScope;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.OutageResponse;
+import io.tocsin.tracking.ShownAlert;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
@@ -49,7 +49,7 @@ public final class GroupResponses {
      * @param until the time of the last message that its author has seen
      */
     public void acknowledged(String alertId, AccountScope scope, Instant until) {
-        Life life = alerts.life(alertId);
+        StoredAlert life = alerts.life(alertId);
         GroupState state = life.tracking().group();
         if (!state.mentions().named().isEmpty() || !agenda.dependents(alertId).isEmpty()) {
             alerts.replaceAndStore(life.with(state.answered(given(life, scope.alternatives(), until), null)));
@@ -75,7 +75,7 @@ public final class GroupResponses {
                 .forEach(one -> agenda.passOver(one.alert().id()));
     }
 
-    private OutageResponse given(Life life, List<List<LabelMatcher>> matchers, Instant until) {
+    private OutageResponse given(StoredAlert life, List<List<LabelMatcher>> matchers, Instant until) {
         Ack ack = life.alert().ack();
         return new OutageResponse(
                 OutageResponse.idOfAck(ack.by()),
@@ -88,7 +88,7 @@ public final class GroupResponses {
     }
 
     /** A response in a message covers what that receiver was told. Any other one also covers the followers that had a message of their own. */
-    private Set<ShownAlert> shown(Life life, String via, Instant until) {
+    private Set<ShownAlert> shown(StoredAlert life, String via, Instant until) {
         Set<ShownAlert> shown = new HashSet<>(life.tracking().group().mentions().shown(via, until));
         if (via == null) {
             agenda.dependents(life.alert().id()).stream()
@@ -99,7 +99,7 @@ public final class GroupResponses {
     }
 
     /** Whether somebody has had a message about an alert of a group itself, at its present severity. */
-    static boolean hadOwnMessage(Life follower) {
+    static boolean hadOwnMessage(StoredAlert follower) {
         Instant since = follower.severeSince().truncatedTo(ChronoUnit.MICROS);
         return follower.tracking().group().mentions().messages().entrySet().stream()
                 .anyMatch(one ->
@@ -107,7 +107,7 @@ public final class GroupResponses {
     }
 
     /** Whether the author of one alert's acknowledgement was shown another alert, and may respond for it. */
-    boolean covers(Life answered, Life life) {
+    boolean covers(StoredAlert answered, StoredAlert life) {
         OutageResponse response =
                 answered.alert().acknowledged() ? answered.tracking().group().response() : null;
         return response != null
@@ -121,11 +121,11 @@ public final class GroupResponses {
      * Whether an alert would only get back an acknowledgement that has ended for it. Either it has passed that one on itself, or it is
      * about a dead server, and the alert that was acknowledged is over.
      */
-    private boolean hasOutlasted(Life life, Life answered) {
+    private boolean hasOutlasted(StoredAlert life, StoredAlert answered) {
         Set<String> seen = new HashSet<>();
         GroupState.Cover cover = answered.tracking().group().cover();
         while (cover != null && seen.add(cover.alertId())) {
-            Life source = alerts.life(cover.alertId());
+            StoredAlert source = alerts.life(cover.alertId());
             if (source == null) {
                 return SeveralNodes.isLoss(life.alert());
             }
@@ -138,20 +138,20 @@ public final class GroupResponses {
     }
 
     /** An older acknowledgement leaves alone what has paged on since, such as an alert that somebody has handed back. */
-    boolean spreadsTo(Life answered, Life life) {
+    boolean spreadsTo(StoredAlert answered, StoredAlert life) {
         return (agenda.isJustAnswered(answered) || agenda.isFresh(life)) && covers(answered, life);
     }
 
     /** Acknowledges a firing alert if the acknowledgement of another one covers it; returns whether one does. */
-    boolean cover(Life life, Instant now) {
+    boolean cover(StoredAlert life, Instant now) {
         String id = life.alert().id();
-        Stream<Life> causes = links.causes(life).stream()
+        Stream<StoredAlert> causes = links.causes(life).stream()
                 .map(cause -> CauseChain.from(cause, alerts::life).top())
                 .filter(cause -> spreadsTo(cause, life)
                         && cause.alert().severity().compareTo(life.alert().severity()) >= 0
                         && routes.includes(cause, life));
-        Life cause = causes.findFirst().orElse(null);
-        Life answered = cause != null
+        StoredAlert cause = causes.findFirst().orElse(null);
+        StoredAlert answered = cause != null
                 ? cause
                 : group(life)
                         .filter(other -> spreadsTo(other, life))
@@ -163,10 +163,11 @@ public final class GroupResponses {
         Ack ack = answered.alert().ack();
         alerts.command(life, new Signal.ShareAck(ack, Incident.name(answered.alert())), now);
         agenda.answered(id);
-        Life after = alerts.life(id);
+        StoredAlert after = alerts.life(id);
         OutageResponse response = answered.tracking().group().response();
         // a button stands for its own messages, and any other response also for those about this alert
-        boolean isButton = ack.via() != null && !WayKind.of(ack.via()).equals(Optional.of(WayKind.SMS));
+        boolean isButton =
+                ack.via() != null && !ContactMethodKind.of(ack.via()).equals(Optional.of(ContactMethodKind.SMS));
         boolean wasNeverShown = life.tracking().group().mentions().wentOnlyTo(RowRouting.LOG);
         OutageResponse own = isButton || wasNeverShown ? response : given(after, response.matchers(), response.asOf());
         GroupState.Cover cover = coverOf(life, answered, cause != null);
@@ -181,14 +182,14 @@ public final class GroupResponses {
      * cause that fires after the acknowledgement does not, as it was shown only as a suspicion. Neither does the cause of an alert that has
      * its own acknowledgement only until a repair.
      */
-    private GroupState.Cover coverOf(Life life, Life answered, boolean isItsCause) {
+    private GroupState.Cover coverOf(StoredAlert life, StoredAlert answered, boolean isItsCause) {
         GroupState.Cover ofAnswered = answered.tracking().group().cover();
         boolean lasts = ofAnswered == null || !ofAnswered.untilRepair();
         if (lasts && links.explains(life, answered) && !agenda.isFresh(life)
                 || !isItsCause && life.link().released()) {
             return new GroupState.Cover(answered.alert().id(), false);
         }
-        Life repaired = isItsCause
+        StoredAlert repaired = isItsCause
                 ? answered
                 : links.causes(life).stream()
                         .filter(cause ->
@@ -199,8 +200,8 @@ public final class GroupResponses {
     }
 
     /** The other alerts of its group whose acknowledgement may stand for it. */
-    private Stream<Life> group(Life life) {
-        Life leader = alerts.life(life.link().leaderId());
+    private Stream<StoredAlert> group(StoredAlert life) {
+        StoredAlert leader = alerts.life(life.link().leaderId());
         String leaderId =
                 life.link().follows() ? life.link().leaderId() : life.alert().id();
         return Stream.concat(
@@ -214,7 +215,7 @@ public final class GroupResponses {
     }
 
     /** The ids of the alerts that have their acknowledgement from one, and of the alert from which that one has its own. */
-    public Stream<String> sharingAck(Life life) {
+    public Stream<String> sharingAck(StoredAlert life) {
         GroupState.Cover cover = life.tracking().group().cover();
         return Stream.concat(
                 Stream.ofNullable(cover).map(GroupState.Cover::alertId),
@@ -222,7 +223,7 @@ public final class GroupResponses {
     }
 
     /** The alerts that have their acknowledgement directly from one. */
-    public Stream<Life> coveredBy(Life life) {
+    public Stream<StoredAlert> coveredBy(StoredAlert life) {
         return agenda.dependents(life.alert().id()).stream().filter(one -> {
             GroupState.Cover cover = one.tracking().group().cover();
             return cover != null && cover.alertId().equals(life.alert().id());

@@ -1,22 +1,22 @@
 package io.tocsin.monitor.likely;
 
+import io.tocsin.display.EffectsText;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertNames;
-import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.EffectsText;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
-import io.tocsin.model.Mentions;
 import io.tocsin.model.Rules;
-import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.causes.LikelyLinks;
 import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.MentionedAlerts;
+import io.tocsin.tracking.ShownAlert;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -50,20 +50,20 @@ public final class GroupWording {
      * The alerts that fail with one, in the order of their chain: its likely consequences and pending causes, and those that follow it. Its own likely cause
      * has a line of its own. A consequence counts while it is pending, as Redis may fire a few seconds before its site.
      */
-    public List<Alert> effects(Life life) {
+    public List<Alert> effects(StoredAlert life) {
         String id = life.alert().id();
-        List<Life> followers = agenda.dependents(id);
+        List<StoredAlert> followers = agenda.dependents(id);
         if (!life.phase().mayNotify()
                 || followers.isEmpty() && !session.concluded().hasGuessed()) {
             return List.of();
         }
         Set<String> seen = new HashSet<>(Set.of(id));
         Stream.ofNullable(life.link().causeId()).forEach(seen::add);
-        List<Life> effects = new ArrayList<>();
-        Deque<Life> next = new ArrayDeque<>(List.of(life));
+        List<StoredAlert> effects = new ArrayList<>();
+        Deque<StoredAlert> next = new ArrayDeque<>(List.of(life));
         while (!next.isEmpty()) {
-            Life cause = next.poll();
-            for (Life one : links.consequences(cause)) {
+            StoredAlert cause = next.poll();
+            for (StoredAlert one : links.consequences(cause)) {
                 if (isEffect(one, life.alert())
                         && isBlamed(cause, one)
                         && seen.add(one.alert().id())) {
@@ -89,30 +89,30 @@ public final class GroupWording {
                         && !one.tracking().isNormal()
                         && seen.add(one.alert().id()))
                 .forEach(effects::add);
-        effects.sort(Comparator.comparing(links::placeInChain).thenComparing(Life.OLDEST_FIRST));
-        return effects.stream().map(Life::alert).toList();
+        effects.sort(Comparator.comparing(links::placeInChain).thenComparing(StoredAlert.OLDEST_FIRST));
+        return effects.stream().map(StoredAlert::alert).toList();
     }
 
     /** That requests fail does not say why a site is down. Unless they have a page of their own, they are only named beside it. */
-    static boolean isQuietEcho(Life cause, Life site) {
+    static boolean isQuietEcho(StoredAlert cause, StoredAlert site) {
         return LikelyLinks.echoes(cause, site)
                 && (cause.alert().state() == AlertState.PENDING || cause.link().follows());
     }
 
-    private boolean isBlamed(Life cause, Life consequence) {
+    private boolean isBlamed(StoredAlert cause, StoredAlert consequence) {
         return links.blamed(consequence).stream()
                 .anyMatch(one -> one.alert().id().equals(cause.alert().id()));
     }
 
     /** The likely causes that messages about an alert name although they have not fired. */
-    Stream<Life> pendingCauses(Life life) {
+    Stream<StoredAlert> pendingCauses(StoredAlert life) {
         return links.blamed(life).stream()
                 .filter(one -> one.alert().state() == AlertState.PENDING
                         && isEffect(one, life.alert())
                         && !links.explains(life, one));
     }
 
-    private boolean isEffect(Life one, Alert cause) {
+    private boolean isEffect(StoredAlert one, Alert cause) {
         Alert alert = one.alert();
         if (alert.state() == AlertState.PENDING) {
             return !alert.stale()
@@ -128,10 +128,10 @@ public final class GroupWording {
      * The alerts that a message about one names or counts beside itself. One that is pending has no severity for its reader yet, and so is
      * shown with that of the message.
      */
-    public List<ShownAlert> named(Life life) {
+    public List<ShownAlert> named(StoredAlert life) {
         return Stream.concat(
                         effects(life).stream(),
-                        Stream.ofNullable(alerts.life(life.link().causeId())).map(Life::alert))
+                        Stream.ofNullable(alerts.life(life.link().causeId())).map(StoredAlert::alert))
                 .map(one -> one.state() == AlertState.PENDING
                         ? new ShownAlert(
                                 one.alertType(), one.subject(), life.alert().severity())
@@ -145,8 +145,9 @@ public final class GroupWording {
      * if the message is the first for one of its receivers. One that is open and left out counts only for those who were told before.
      * Servers that return count by their waves instead.
      */
-    public Mentions stillMentioned(Life life, Collection<ShownAlert> named, Collection<String> receivers, Instant now) {
-        Mentions mentions = life.tracking().group().mentions();
+    public MentionedAlerts stillMentioned(
+            StoredAlert life, Collection<ShownAlert> named, Collection<String> receivers, Instant now) {
+        MentionedAlerts mentions = life.tracking().group().mentions();
         if (mentions.wentOnlyTo(RowRouting.LOG)) {
             // nobody has read what the log got during the delay of a row
             return mentions.without((one, at) -> life.alert().node() != null && !named.contains(one));
@@ -159,29 +160,29 @@ public final class GroupWording {
                 .toList();
         Set<ShownAlert> again = Set.copyOf(named);
         boolean hasWaves = life.alert().node() == null;
-        Mentions current = hasWaves
+        MentionedAlerts current = hasWaves
                 ? mentions
                 : mentions.without((one, at) -> {
-                    Life present = present(life, one);
+                    StoredAlert present = present(life, one);
                     boolean isOutdated = present == null ? !newReaders.isEmpty() : beganAfter(present, at);
                     return isOutdated && !again.contains(one);
                 });
         return current.leavingOut(newReaders, one -> {
-            Life present = present(life, one);
+            StoredAlert present = present(life, one);
             return present != null && !again.contains(one) && (!hasWaves || isHeldBack(present));
         });
     }
 
     /** The open alert that a mention in the messages about another one is about; null if there is none. */
-    private Life present(Life life, ShownAlert mention) {
+    private StoredAlert present(StoredAlert life, ShownAlert mention) {
         return alerts.life(new AlertKey(life.alert().cluster(), mention.type(), mention.subject()));
     }
 
-    private static boolean beganAfter(Life life, Instant at) {
+    private static boolean beganAfter(StoredAlert life, Instant at) {
         return life.alert().since().truncatedTo(ChronoUnit.MICROS).isAfter(at);
     }
 
-    private static boolean isHeldBack(Life life) {
+    private static boolean isHeldBack(StoredAlert life) {
         return life.alert().suppression() != null && !SeveralNodes.isLoss(life.alert());
     }
 
@@ -190,7 +191,7 @@ public final class GroupWording {
      *
      * @param cause its likely cause; null if that has resolved, or it has none
      */
-    static String afterRepair(Life life, Life cause) {
+    static String afterRepair(StoredAlert life, StoredAlert cause) {
         String said = life.link().cause();
         String over;
         if (said == null

@@ -1,15 +1,15 @@
 package io.tocsin.monitor.likely;
 
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.causes.CauseFinder;
 import io.tocsin.monitor.causes.FlappingCauses;
 import io.tocsin.monitor.causes.LikelyLinks;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ public final class Leaders {
     }
 
     /** The leader for an alert that is about to page; null if it has to do so itself. */
-    Life forFresh(Life life, Instant now) {
+    StoredAlert forFresh(StoredAlert life, Instant now) {
         return candidates(life)
                 .map(path -> mayJoin(life, path, now) ? last(path) : null)
                 .filter(Objects::nonNull)
@@ -72,8 +72,8 @@ public final class Leaders {
     }
 
     /** The leader for an alert that follows one already, the present one if possible; null if none stands for it any more. */
-    Life forFollower(Life life, Instant now) {
-        Life present = alerts.life(life.link().leaderId());
+    StoredAlert forFollower(StoredAlert life, Instant now) {
+        StoredAlert present = alerts.life(life.link().leaderId());
         boolean stays = present != null
                 && goesOnLeading(present, life, now)
                 && (life.link().released() || isLinked(life, present));
@@ -89,19 +89,19 @@ public final class Leaders {
     }
 
     /** An alert that waits after a repair follows a consequence of its own only afterwards, or the end of that one would restart the wait. */
-    private boolean keepsWaiting(Life life, Life linked) {
+    private boolean keepsWaiting(StoredAlert life, StoredAlert linked) {
         return life.tracking().group().repair() != null && !life.link().released() && !links.explains(linked, life);
     }
 
     /** A late cause joins only a leader with no more names than its own. It stays when that leader escalates, and so gains names. */
-    private boolean isLinked(Life follower, Life leader) {
-        Stream<Life> linked = Stream.of(true, false)
+    private boolean isLinked(StoredAlert follower, StoredAlert leader) {
+        Stream<StoredAlert> linked = Stream.of(true, false)
                 .flatMap(causes -> (causes ? links.causes(follower) : links.consequences(follower)).stream());
         return paths(follower, linked).anyMatch(path -> last(path) == leader);
     }
 
     /** Whether a leader would go on paging for a follower, as long as the two are linked. */
-    boolean goesOnLeading(Life leader, Life life, Instant now) {
+    boolean goesOnLeading(StoredAlert leader, StoredAlert life, Instant now) {
         return !leader.link().follows()
                 && !isOver(leader, life, now)
                 && (life.alert().acknowledged()
@@ -113,23 +113,23 @@ public final class Leaders {
     }
 
     /** Whether a cause or leader, which is null if it has resolved, has been repaired as far as an alert is concerned. */
-    boolean isOver(Life other, Life life, Instant now) {
+    boolean isOver(StoredAlert other, StoredAlert life, Instant now) {
         return other == null || isLessSevere(other, life) || flapping.recoveredSince(other, now) != null;
     }
 
     /** Whether a leader has all the steps of its follower. A cause that fires later may have more, and then escalates by itself. */
-    boolean pauses(Life leader, Life life) {
+    boolean pauses(StoredAlert leader, StoredAlert life) {
         return routes.includes(leader, life);
     }
 
     /** Whether the route of an alert has anybody but the log. */
-    boolean notifiesSomebody(Life life) {
+    boolean notifiesSomebody(StoredAlert life) {
         return routes.notifiesSomebody(life);
     }
 
     /** The ways from an alert to one that pages: each begins with an alert that it is linked to, and ends with the leader. */
-    private Stream<List<Life>> candidates(Life life) {
-        Stream<Life> linked = life.link().released()
+    private Stream<List<StoredAlert>> candidates(StoredAlert life) {
+        Stream<StoredAlert> linked = life.link().released()
                 ? agenda.fresh()
                         .filter(other -> other.link().released()
                                 && other.alert().id().compareTo(life.alert().id()) < 0)
@@ -138,7 +138,7 @@ public final class Leaders {
         return paths(life, linked);
     }
 
-    private Stream<List<Life>> paths(Life life, Stream<Life> linked) {
+    private Stream<List<StoredAlert>> paths(StoredAlert life, Stream<StoredAlert> linked) {
         return linked.map(this::path)
                 .filter(path -> !path.isEmpty()
                         && path.stream()
@@ -146,7 +146,7 @@ public final class Leaders {
                                         one.alert().id().equals(life.alert().id())));
     }
 
-    private Stream<Life> announcedConsequences(Life cause) {
+    private Stream<StoredAlert> announcedConsequences(StoredAlert cause) {
         return links.consequences(cause).stream()
                 .filter(one -> !agenda.isFresh(one)
                         && routes.notifiesSomebody(one)
@@ -154,18 +154,19 @@ public final class Leaders {
     }
 
     /** A site may reach more people than its cause would because it has escalated already, or because the errors of its proxy only warn. */
-    private boolean isAhead(Life consequence, Life cause) {
+    private boolean isAhead(StoredAlert consequence, StoredAlert cause) {
         return (LikelyLinks.echoes(cause, consequence)
                         || consequence.alert().level() > 0 && !isLessSevere(cause, consequence))
                 && routes.includes(consequence, cause);
     }
 
     /** An alert, its certain causes, and the leader of the last of them. Empty if that one waits after a repair, and so has none. */
-    private List<Life> path(Life linked) {
-        List<Life> path = new ArrayList<>(CauseChain.from(linked, alerts::life).members());
-        Life top = last(path);
+    private List<StoredAlert> path(StoredAlert linked) {
+        List<StoredAlert> path =
+                new ArrayList<>(CauseChain.from(linked, alerts::life).members());
+        StoredAlert top = last(path);
         if (top.link().follows()) {
-            Life leader = alerts.life(top.link().leaderId());
+            StoredAlert leader = alerts.life(top.link().leaderId());
             if (leader == null || top.tracking().group().repair() != null) {
                 return List.of();
             }
@@ -174,8 +175,8 @@ public final class Leaders {
         return path;
     }
 
-    private boolean mayJoin(Life life, List<Life> path, Instant now) {
-        Life leader = last(path);
+    private boolean mayJoin(StoredAlert life, List<StoredAlert> path, Instant now) {
+        StoredAlert leader = last(path);
         boolean isLateCause = !life.link().released() && !links.explains(path.get(0), life);
         return leader.phase().mayNotifyChanges()
                 && !leader.link().follows()
@@ -194,35 +195,35 @@ public final class Leaders {
     }
 
     /** A site follows a dead standby, and then nginx stops. That nginx explains the site does not make it a part of the standby's fault. */
-    private boolean isSecondFault(Life cause, List<Life> path) {
+    private boolean isSecondFault(StoredAlert cause, List<StoredAlert> path) {
         return links.hasStopped(cause, path.get(0))
                 && path.stream().anyMatch(one -> one.link().follows())
                 && !links.explains(cause, last(path));
     }
 
     /** Yesterday's page about a disk at 96 % would not wake anybody for today's outage. */
-    private boolean isOld(Life leader, Alert alert, Instant now) {
+    private boolean isOld(StoredAlert leader, Alert alert, Instant now) {
         Instant announced = leader.alert().level() == 0 ? leader.alert().levelSince() : leader.severeSince();
         return !agenda.isFresh(leader)
                 && (announced.plus(Incident.ONE_OUTAGE).isBefore(alert.since())
                         || announced.plus(SPREAD).isBefore(now));
     }
 
-    private static boolean isAnswered(Life life) {
+    private static boolean isAnswered(StoredAlert life) {
         return life.alert().acknowledged()
                 || life.tracking().affected().stream().anyMatch(AffectedTeam::hasOwnAck);
     }
 
-    private static boolean wasOverBefore(Life other, Alert alert) {
+    private static boolean wasOverBefore(StoredAlert other, Alert alert) {
         return other.tracking().normalSince() != null
                 && other.tracking().normalSince().isBefore(alert.since());
     }
 
-    private static boolean isLessSevere(Life other, Life life) {
+    private static boolean isLessSevere(StoredAlert other, StoredAlert life) {
         return other.alert().severity().compareTo(life.alert().severity()) < 0;
     }
 
-    private static Life last(List<Life> path) {
+    private static StoredAlert last(List<StoredAlert> path) {
         return path.get(path.size() - 1);
     }
 }

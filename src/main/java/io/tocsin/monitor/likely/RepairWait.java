@@ -1,10 +1,10 @@
 package io.tocsin.monitor.likely;
 
-import io.tocsin.model.EffectsText;
-import io.tocsin.model.GroupState;
-import io.tocsin.model.Life;
+import io.tocsin.display.EffectsText;
 import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.evidence.AlertEvidence;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -35,7 +35,7 @@ public final class RepairWait {
     }
 
     /** The wait of an alert as of now: a new one, or the one that is running with a further reading counted. */
-    GroupState.Repair of(Life life, Instant now) {
+    GroupState.Repair of(StoredAlert life, Instant now) {
         GroupState.Repair running = life.tracking().group().repair();
         if (running == null) {
             return begin(life, now);
@@ -48,7 +48,7 @@ public final class RepairWait {
         return counts ? new GroupState.Repair(now, running.until(), running.readings() - 1) : running;
     }
 
-    private static GroupState.Repair begin(Life life, Instant now) {
+    private static GroupState.Repair begin(StoredAlert life, Instant now) {
         if (life.tracking().history().flapsAndIsClear()) {
             return new GroupState.Repair(now, now, 0);
         }
@@ -63,14 +63,14 @@ public final class RepairWait {
     }
 
     /** A dead server follows a site that has paged first. The end of that site has repaired nothing for the server. */
-    static boolean isUnrepairedServer(Life life) {
+    static boolean isUnrepairedServer(StoredAlert life) {
         return SeveralNodes.isLoss(life.alert())
                 && life.link().causeId() == null
                 && life.tracking().group().waitAfter() == null;
     }
 
     /** Whether an alert with this wait has to page. Nobody is called for a problem that is gone, so it then does when that is back. */
-    static boolean isOver(GroupState.Repair wait, Life life, Instant now) {
+    static boolean isOver(GroupState.Repair wait, StoredAlert life, Instant now) {
         return !life.tracking().isNormal()
                 && (wait.readings() == 0 || !wait.until().isAfter(now));
     }

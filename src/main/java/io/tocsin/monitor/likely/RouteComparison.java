@@ -4,10 +4,10 @@ import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
-import io.tocsin.model.Life;
 import io.tocsin.model.Route;
 import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,7 +51,7 @@ public final class RouteComparison {
     }
 
     /** Whether the route of one alert has all receivers and steps of another, and none of them later. */
-    boolean includes(Life wider, Life other) {
+    boolean includes(StoredAlert wider, StoredAlert other) {
         List<Call> calls = calls(wider);
         // what it has escalated to is no longer among the next steps of the rules
         add(calls, wider, wider.tracking().escalatedTo(), true, Duration.ZERO, Duration.ZERO);
@@ -75,16 +75,16 @@ public final class RouteComparison {
     }
 
     /** Whether the route of an alert has anybody but the log. One that is routed to {@code nobody} can page for no other. */
-    boolean notifiesSomebody(Life life) {
+    boolean notifiesSomebody(StoredAlert life) {
         return !calls(life).isEmpty();
     }
 
     /** Whether the route of an alert notifies one of some names, at once or in a step. */
-    boolean hasOneOf(Life life, Collection<String> names) {
+    boolean hasOneOf(StoredAlert life, Collection<String> names) {
         return calls(life).stream().map(Call::name).anyMatch(names::contains);
     }
 
-    private List<Call> calls(Life life) {
+    private List<Call> calls(StoredAlert life) {
         String id = life.alert().id();
         AlertConclusions concluded = session.concluded();
         Map<String, Duration> rowDelays = new HashMap<>();
@@ -105,7 +105,7 @@ public final class RouteComparison {
         return calls;
     }
 
-    private void addRuleSteps(List<Call> calls, Life life, Life takenBy) {
+    private void addRuleSteps(List<Call> calls, StoredAlert life, StoredAlert takenBy) {
         for (RowTarget row : session.concluded().ruleSteps(life.alert().id())) {
             row.steps().forEach(step -> add(calls, takenBy, step.to(), true, step.after(), step.every()));
         }
@@ -113,7 +113,12 @@ public final class RouteComparison {
 
     /** The labels of an alert may choose the target of a receiver, so names are compared as they apply to each. */
     private void add(
-            List<Call> calls, Life life, Collection<String> names, boolean isStep, Duration after, Duration every) {
+            List<Call> calls,
+            StoredAlert life,
+            Collection<String> names,
+            boolean isStep,
+            Duration after,
+            Duration every) {
         Stream.concat(
                         recipients.get().withoutPeople(life.alert(), names).stream(),
                         names.stream().filter(recipients.get()::isOnCall))
@@ -121,7 +126,7 @@ public final class RouteComparison {
                 .forEach(name -> calls.add(new Call(name, isStep, after, every)));
     }
 
-    private Duration groupWait(Life life) {
+    private Duration groupWait(StoredAlert life) {
         return session.concluded().grouped(life.alert().id()).stream()
                 .map(Route::grouping)
                 .filter(one -> one.compareTo(USUAL_GROUP_WAIT) > 0)

@@ -2,14 +2,9 @@ package io.tocsin.monitor.notifications;
 
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Cause;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
-import io.tocsin.model.Tracking;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Signal;
@@ -35,6 +30,11 @@ import io.tocsin.monitor.teams.AlertRouting;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -117,7 +117,7 @@ public final class AlertNotifications implements AlertFollower {
                 sharedIncidents,
                 incidentReceivers,
                 updatingReceivers);
-        for (Life life : restored.open()) {
+        for (StoredAlert life : restored.open()) {
             reminders.planned(life);
             paging.changed(life);
         }
@@ -176,7 +176,7 @@ public final class AlertNotifications implements AlertFollower {
     }
 
     /** Stores what planning has added to an alert, such as the receivers that were notified, unless the alert has resolved meanwhile. */
-    private void rememberNotified(StepBuilder.ChangedAlert alert, Life life) {
+    private void rememberNotified(StepBuilder.ChangedAlert alert, StoredAlert life) {
         if (life == alert.life) {
             return;
         }
@@ -191,10 +191,10 @@ public final class AlertNotifications implements AlertFollower {
      * Gives the alerts that need {@link StandIns} or have {@link DuePages} a revision for their notifications; returns whether there were any. Call it when
      * the rules have settled, and fire them afterwards.
      */
-    public boolean standIn(Cause cause, Instant now) {
+    public boolean standIn(TransitionCause cause, Instant now) {
         boolean any = false;
         for (String id : paging.drain()) {
-            Life life = alerts.life(id);
+            StoredAlert life = alerts.life(id);
             if (life == null) {
                 continue;
             }
@@ -212,11 +212,11 @@ public final class AlertNotifications implements AlertFollower {
     }
 
     /** Keeps the incidents open that ended causes had taken from alerts which still fail; returns whether the rules have to fire. */
-    public boolean returnIncidents(Cause cause, Instant now) {
+    public boolean returnIncidents(TransitionCause cause, Instant now) {
         return borrowed.giveBack(cause, now);
     }
 
-    private String whyToNotify(Life life, Instant now) {
+    private String whyToNotify(StoredAlert life, Instant now) {
         AlertChange onlyARevision = new AlertChange(life, List.of(), List.of(), null, true);
         Notices notices =
                 new Notices(life, onlyARevision, routing.routes(life), recipients.get(), pipeline.kinds(outputs), now);
@@ -236,13 +236,14 @@ public final class AlertNotifications implements AlertFollower {
     }
 
     /** Has an alert leave removed receivers and go to those that hear of it now. */
-    public void reroute(Life life, Rerouting rerouting, Instant now) {
+    public void reroute(StoredAlert life, Rerouting rerouting, Instant now) {
         if (rerouting.isEmpty()) {
             return;
         }
         List<Transition> transitions = new ArrayList<>(2);
-        Life leaving = rerouting.leaving() == null ? life : rerouted(life, rerouting.leaving(), transitions, now);
-        Life arriving = rerouting.after(rerouted(leaving, rerouting.arriving(), transitions, now));
+        StoredAlert leaving =
+                rerouting.leaving() == null ? life : rerouted(life, rerouting.leaving(), transitions, now);
+        StoredAlert arriving = rerouting.after(rerouted(leaving, rerouting.arriving(), transitions, now));
         List<Notification> notifications = new ArrayList<>(rerouting.ends(leaving.alert()));
         notifications.addAll(rerouting.starts(arriving.alert()));
         alerts.step().planned(transitions, sharedIncidents.plan(arriving, notifications));
@@ -250,17 +251,17 @@ public final class AlertNotifications implements AlertFollower {
         alerts.apply(new Decision.Changed(arriving, transitions, false), now);
     }
 
-    private Life rerouted(Life life, String detail, List<Transition> transitions, Instant now) {
+    private StoredAlert rerouted(StoredAlert life, String detail, List<Transition> transitions, Instant now) {
         Decision.Changed changed =
-                (Decision.Changed) alerts.decide(life, new Signal.Reroute(detail, Cause.COMMAND), now);
+                (Decision.Changed) alerts.decide(life, new Signal.Reroute(detail, TransitionCause.COMMAND), now);
         transitions.addAll(changed.transitions());
         return changed.life();
     }
 
     /** Reports the alerts that ended during a maintenance, if nothing suppresses them any longer. */
     public void reportDue(SilenceIndex silences, Instant now) {
-        for (Life life : reports.due(silences, now)) {
-            Life reported = life.reportingTo(Set.of());
+        for (StoredAlert life : reports.due(silences, now)) {
+            StoredAlert reported = life.reportingTo(Set.of());
             alerts.storeEnded(reported);
             alerts.step().report(life.alert().id(), life.tracking().reportTo(), now);
         }
@@ -271,7 +272,7 @@ public final class AlertNotifications implements AlertFollower {
      * to be stored.
      */
     @Override
-    public Life ending(Life life, Instant now) {
+    public StoredAlert ending(StoredAlert life, Instant now) {
         borrowed.ending(life.alert());
         Suppression suppression = life.alert().suppression();
         if (suppression == null || suppression.kind() != Suppression.Kind.MAINTENANCE) {
@@ -281,7 +282,7 @@ public final class AlertNotifications implements AlertFollower {
         Set<String> receivers = recipients.get().withoutPeople(life.alert(), routing.routes(life));
         receivers.removeAll(incidentReceivers);
         receivers.removeAll(life.tracking().heard());
-        Life unreported = life.reportingTo(receivers);
+        StoredAlert unreported = life.reportingTo(receivers);
         if (present != null && unreported.unreported() && reports.add(unreported, present.until())) {
             return unreported;
         }
@@ -290,8 +291,8 @@ public final class AlertNotifications implements AlertFollower {
     }
 
     /** The former incident of a consequence went to its cause. Receivers that get no new one now know nothing of the alert. */
-    public void forgetFormerIncident(Life life, Instant now) {
-        Tracking old = life.tracking();
+    public void forgetFormerIncident(StoredAlert life, Instant now) {
+        LifecycleState old = life.tracking();
         Set<String> routed =
                 recipients.get().of(life.alert(), routing.routes(life), now).keySet();
         if (Collections.disjoint(routed, incidentReceivers) && borrowed.giveBackTo(life, now)) {
@@ -299,36 +300,36 @@ public final class AlertNotifications implements AlertFollower {
         }
         Set<String> heard = new HashSet<>(old.heard());
         if (heard.removeIf(one -> incidentReceivers.contains(one) && !routed.contains(one))) {
-            alerts.replaceAndStore(new Life(
+            alerts.replaceAndStore(new StoredAlert(
                     life.alert(), old.withReceivers(heard, old.passedOver(), old.reminders()), life.because()));
         }
     }
 
     /** An ended alert that is stored anew, with the receivers that still wait for its report. */
     @Override
-    public Life storedAnew(Life ended) {
+    public StoredAlert storedAnew(StoredAlert ended) {
         return reports.update(ended);
     }
 
     /** A copy of the alerts that ended during a maintenance and wait for the report about it. */
-    public List<Life> unreportedLives() {
+    public List<StoredAlert> unreportedLives() {
         return reports.waiting();
     }
 
     /** Notes that an alert has become the consequence of another one. */
-    public void becameConsequence(Life consequence, String causeId, Instant now) {
+    public void becameConsequence(StoredAlert consequence, String causeId, Instant now) {
         incidents.join(consequence, causeId, now);
     }
 
     /** As {@link SharedIncidents#changed}. */
     @Override
-    public void replaced(Life before, Life after) {
+    public void replaced(StoredAlert before, StoredAlert after) {
         sharedIncidents.changed(before, after);
     }
 
     /** Notes that the problem of an alert that flaps or was draining is back, so that the reminders which have waited for it are due. */
     @Override
-    public void returned(Life life) {
+    public void returned(StoredAlert life) {
         reminders.planned(life);
     }
 
@@ -344,7 +345,7 @@ public final class AlertNotifications implements AlertFollower {
         if (reports.nextDue() != null && !reports.nextDue().isAfter(now)) {
             reportDue(suppressions.silences(), now);
         }
-        for (Life cause : incidents.due(now)) {
+        for (StoredAlert cause : incidents.due(now)) {
             Incident grown = incidents.withConsequences(cause).alert().incident();
             if (grown != null && grown.count() > 0) {
                 alerts.apply(alerts.decide(cause, new Signal.MoreConsequences(grown.count(), grown.text()), now), now);

@@ -2,13 +2,13 @@ package io.tocsin.monitor.notifications;
 
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Cause;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.plan.RouteEvent;
 import io.tocsin.monitor.plan.SharedIncidents;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -57,11 +57,11 @@ final class BorrowedIncidents {
     }
 
     /** Returns whether any alert has got its incident back. Call it when the rules have settled, and fire them afterwards. */
-    boolean giveBack(Cause trigger, Instant now) {
+    boolean giveBack(TransitionCause trigger, Instant now) {
         boolean any = false;
         for (String id : List.copyOf(ended.keySet())) {
             Alert cause = ended.remove(id);
-            Life life = alerts.life(id);
+            StoredAlert life = alerts.life(id);
             if (failsWithoutItsIncident(life) && !isStillHeld(id)) {
                 giveBack(life, cause, trigger, now);
                 any = true;
@@ -71,16 +71,16 @@ final class BorrowedIncidents {
     }
 
     /** The same for an alert that was just released, but is routed to no receiver that keeps incidents by now. Returns whether it has got one. */
-    boolean giveBackTo(Life released, Instant now) {
+    boolean giveBackTo(StoredAlert released, Instant now) {
         Alert cause = ended.remove(released.alert().id());
         if (cause == null || isStillHeld(released.alert().id())) {
             return false;
         }
-        giveBack(released, cause, Cause.READING, now);
+        giveBack(released, cause, TransitionCause.READING, now);
         return true;
     }
 
-    private void giveBack(Life life, Alert cause, Cause trigger, Instant now) {
+    private void giveBack(StoredAlert life, Alert cause, TransitionCause trigger, Instant now) {
         String id = life.alert().id();
         String why = "its incident stays open, although " + Incident.name(cause) + " is over";
         Alert holder = life.alert().in(Incident.of(life.alert()).withId(cause.incidentId()));
@@ -90,13 +90,13 @@ final class BorrowedIncidents {
     }
 
     /** Whether a cause may take the incident of an alert. It would wake nobody by one that is acknowledged, as a returned one is. */
-    boolean mayPassOn(Life life) {
+    boolean mayPassOn(StoredAlert life) {
         return Collections.disjoint(life.tracking().paging().relieved(), incidentReceivers)
                 && alerts.step().routeEvents(life.alert().id()).stream()
                         .noneMatch(event -> event.kind() == RouteEvent.Kind.INCIDENT_RETURNED);
     }
 
-    private boolean failsWithoutItsIncident(Life life) {
+    private boolean failsWithoutItsIncident(StoredAlert life) {
         return life != null
                 && life.alert().incidentId() == null
                 && !life.tracking().isNormal()

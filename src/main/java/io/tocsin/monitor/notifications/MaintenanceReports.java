@@ -1,10 +1,10 @@
 package io.tocsin.monitor.notifications;
 
-import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,13 +20,13 @@ final class MaintenanceReports {
     @Limit("alerts of a monitored cluster that ended in a maintenance and wait for its report")
     private static final int MAX_WAITING = 10_000;
 
-    private final Map<String, Life> waiting = new TreeMap<>();
+    private final Map<String, StoredAlert> waiting = new TreeMap<>();
 
     /** When the first of the suppressions ends that keep alerts waiting; null if none waits. */
     private Instant nextDue;
 
     /** With the alerts that an earlier monitor has not reported; {@link #due} has to be called for them. */
-    MaintenanceReports(Collection<Life> restored) {
+    MaintenanceReports(Collection<StoredAlert> restored) {
         restored.forEach(life -> waiting.put(life.alert().id(), life));
     }
 
@@ -35,7 +35,7 @@ final class MaintenanceReports {
      *
      * @param life with the receivers of its report
      */
-    boolean add(Life life, Instant until) {
+    boolean add(StoredAlert life, Instant until) {
         if (waiting.size() >= MAX_WAITING) {
             return false;
         }
@@ -45,8 +45,8 @@ final class MaintenanceReports {
     }
 
     /** Notes that an alert is stored in another form, and returns that form with the receivers that wait for its report. */
-    Life update(Life life) {
-        Life updated = waiting.computeIfPresent(
+    StoredAlert update(StoredAlert life) {
+        StoredAlert updated = waiting.computeIfPresent(
                 life.alert().id(), (id, old) -> life.reportingTo(old.tracking().reportTo()));
         return updated == null ? life : updated;
     }
@@ -57,10 +57,10 @@ final class MaintenanceReports {
     }
 
     /** Removes and returns the alerts that nothing suppresses at an instant. */
-    List<Life> due(SilenceIndex silences, Instant now) {
-        List<Life> due = new ArrayList<>();
+    List<StoredAlert> due(SilenceIndex silences, Instant now) {
+        List<StoredAlert> due = new ArrayList<>();
         nextDue = null;
-        for (Life life : waiting.values()) {
+        for (StoredAlert life : waiting.values()) {
             Suppression suppression = silences.find(life.alert(), now);
             if (suppression == null) {
                 due.add(life);
@@ -73,7 +73,7 @@ final class MaintenanceReports {
     }
 
     /** A copy of the alerts that wait. */
-    List<Life> waiting() {
+    List<StoredAlert> waiting() {
         return List.copyOf(waiting.values());
     }
 }

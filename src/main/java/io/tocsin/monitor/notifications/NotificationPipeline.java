@@ -3,16 +3,9 @@ package io.tocsin.monitor.notifications;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
-import io.tocsin.model.AlertPhase;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.GroupLink;
-import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Route;
-import io.tocsin.model.ShownAlert;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.monitor.likely.GroupAgenda;
@@ -32,6 +25,13 @@ import io.tocsin.monitor.plan.StandIns;
 import io.tocsin.monitor.registry.StepBuilder;
 import io.tocsin.monitor.teams.AffectedTeams;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.ShownAlert;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ final class NotificationPipeline {
     private final SessionView session;
     private final RowDelays delays;
     private final AffectedTeams affected;
-    private final Function<String, Life> open;
+    private final Function<String, StoredAlert> open;
     private final GroupAgenda groups;
     private final GroupWording wording;
     private final SeveralNodes several;
@@ -65,7 +65,7 @@ final class NotificationPipeline {
             SessionView session,
             RowDelays delays,
             AffectedTeams affected,
-            Function<String, Life> open,
+            Function<String, StoredAlert> open,
             GroupAgenda groups,
             GroupWording wording,
             SeveralNodes several,
@@ -96,7 +96,7 @@ final class NotificationPipeline {
     void run(
             StepBuilder.ChangedAlert alert,
             StepBuilder step,
-            Consumer<Life> store,
+            Consumer<StoredAlert> store,
             Recipients recipients,
             OutputSettings outputs,
             Instant lastPlanned,
@@ -130,7 +130,7 @@ final class NotificationPipeline {
             GroupNews.tellCause(notices);
         }
         GroupNews.tellAwaitedEnd(notices);
-        UnaryOperator<Life> inGroup = asFollower(notices, alert.life, !transitions.isEmpty(), now);
+        UnaryOperator<StoredAlert> inGroup = asFollower(notices, alert.life, !transitions.isEmpty(), now);
         if (groups.isLeftInIncident(alert.life)
                 && alert.life.phase() == AlertPhase.ACTIVE
                 && !alert.life.tracking().isNormal()) {
@@ -162,21 +162,22 @@ final class NotificationPipeline {
     }
 
     /** Quietens the notices of an alert that follows another one; returns what that changes of the alert. */
-    private UnaryOperator<Life> asFollower(Notices notices, Life life, boolean hasChanged, Instant now) {
+    private UnaryOperator<StoredAlert> asFollower(Notices notices, StoredAlert life, boolean hasChanged, Instant now) {
         GroupLink link = life.link();
         if (!link.follows()) {
             return UnaryOperator.identity();
         }
-        Life leader = open.apply(link.leaderId());
+        StoredAlert leader = open.apply(link.leaderId());
         if (leader != null
                 && groups.isFresh(life)
                 && !groups.isFresh(leader)
                 && !leader.tracking().group().mentions().hasNamed(life.alert())) {
             incidents.grew(link.leaderId(), now);
         }
-        UnaryOperator<Life> change = new FollowerNotices(notices, leader, open.apply(link.causeId())).plan(hasChanged);
+        UnaryOperator<StoredAlert> change =
+                new FollowerNotices(notices, leader, open.apply(link.causeId())).plan(hasChanged);
         return planned -> {
-            Life changed = change.apply(planned);
+            StoredAlert changed = change.apply(planned);
             if (changed.link().sharesIncident() && !link.sharesIncident()) {
                 sharedIncidents.share(leader);
             }
@@ -189,7 +190,7 @@ final class NotificationPipeline {
      *
      * @param hasChanged false if only its route has changed. Then only a first message about one node is sure to name what fails at present
      */
-    private Life mentioning(Life life, List<String> receivers, boolean hasChanged, Instant now) {
+    private StoredAlert mentioning(StoredAlert life, List<String> receivers, boolean hasChanged, Instant now) {
         if (receivers.isEmpty() && !groups.tellsCause(life)
                 || life.alert().incident() == null
                         && !SeveralNodes.isAboutSeveral(life.alert())
@@ -212,7 +213,7 @@ final class NotificationPipeline {
     }
 
     /** Whether people know an alert, but hours or an edit now route it to the log alone. What it names there has been shown to nobody. */
-    private boolean passesItsPeopleBy(Life life, List<String> receivers) {
+    private boolean passesItsPeopleBy(StoredAlert life, List<String> receivers) {
         Predicate<String> isLog = RowRouting.LOG::equals;
         return !groups.tellsCause(life)
                 && receivers.stream().allMatch(isLog)
@@ -222,7 +223,7 @@ final class NotificationPipeline {
                 && !life.tracking().heard().stream().allMatch(isLog);
     }
 
-    private Set<Route> groupingRoutes(Life life, Recipients recipients, Instant now) {
+    private Set<Route> groupingRoutes(StoredAlert life, Recipients recipients, Instant now) {
         Set<Route> routes = recipients.grouped(
                 life.alert(), session.concluded().grouped(life.alert().id()), now);
         if (!life.tracking().affected().isEmpty()) {
@@ -240,13 +241,14 @@ final class NotificationPipeline {
     }
 
     /** The alert as its notifications show it: with its consequences, and in the incident of its group. */
-    private Life inItsIncident(Life life, List<Transition> transitions, Set<Route> grouping, Instant now) {
+    private StoredAlert inItsIncident(
+            StoredAlert life, List<Transition> transitions, Set<Route> grouping, Instant now) {
         if (transitions.isEmpty()) {
             // a route that begins gets its first message now, and a former cause may have become a mere follower since
             // the last one
             return life.alert().node() == null ? life : incidents.withConsequences(life);
         }
-        Life shown = incidents.withConsequences(life);
+        StoredAlert shown = incidents.withConsequences(life);
         // 500 sites that are let go by the alert of their database are still one incident
         boolean hasLeftIncident =
                 life.link().causeId() != null || life.tracking().group().waitAfter() != null;

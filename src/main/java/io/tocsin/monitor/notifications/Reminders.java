@@ -1,12 +1,12 @@
 package io.tocsin.monitor.notifications;
 
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.plan.Audience;
 import io.tocsin.monitor.plan.Audiences;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ final class Reminders {
     /** How often a reminder is looked at that cannot be sent: the readings under its alert are normal, or no one is there for it. */
     private static final Duration WHILE_HELD = Duration.ofMinutes(1);
 
-    private final Function<Life, Set<String>> routes;
+    private final Function<StoredAlert, Set<String>> routes;
     /** No reminder is due before; null if none is planned. */
     private Instant next;
 
@@ -40,7 +40,7 @@ final class Reminders {
     private final Map<String, Instant> intervalEnds = new HashMap<>();
 
     /** @param routes the names that the rules route an alert to */
-    Reminders(Function<Life, Set<String>> routes) {
+    Reminders(Function<StoredAlert, Set<String>> routes) {
         this.routes = routes;
     }
 
@@ -50,17 +50,17 @@ final class Reminders {
      * @param to the receiver itself, or those that take its place; empty while the reminder cannot be sent
      * @param every null if others take its place
      */
-    private record Planned(Life life, String receiver, Instant at, Set<String> to, Duration every) {}
+    private record Planned(StoredAlert life, String receiver, Instant at, Set<String> to, Duration every) {}
 
     /** Takes note of the reminders that are planned for an alert. */
-    void planned(Life life) {
+    void planned(StoredAlert life) {
         life.tracking()
                 .reminders()
                 .keySet()
                 .forEach(receiver -> next = Deadlines.earliest(next, dueAt(life, receiver)));
     }
 
-    private Instant dueAt(Life life, String receiver) {
+    private Instant dueAt(StoredAlert life, String receiver) {
         Instant at = life.tracking().reminders().get(receiver);
         Instant end = life.phase().flaps() ? intervalEnds.get(receiver) : null;
         return end != null && end.isAfter(at) ? end : at;
@@ -72,7 +72,7 @@ final class Reminders {
     }
 
     /** The reminders to send now, by the id of their alert; the caller carries them out. */
-    Map<String, Signal.Remind> due(Collection<Life> open, Recipients recipients, Instant now) {
+    Map<String, Signal.Remind> due(Collection<StoredAlert> open, Recipients recipients, Instant now) {
         if (next == null || next.isAfter(now)) {
             return Map.of();
         }
@@ -123,7 +123,7 @@ final class Reminders {
     }
 
     /** The reminders of an alert, without those that people no longer want. */
-    private List<Planned> wanted(Life life, Recipients recipients, Instant now) {
+    private List<Planned> wanted(StoredAlert life, Recipients recipients, Instant now) {
         Map<String, Duration> intervals = new HashMap<>();
         Set<String> present = new HashSet<>();
         Set<String> names = new HashSet<>();
@@ -157,7 +157,7 @@ final class Reminders {
     }
 
     /** Whether a receiver knows the alert, and either wants no reminders or has its own. */
-    private static boolean needsNoReminder(Life life, String receiver, Map<String, Duration> intervals) {
+    private static boolean needsNoReminder(StoredAlert life, String receiver, Map<String, Duration> intervals) {
         return life.tracking().heard().contains(receiver)
                 && (!intervals.containsKey(receiver)
                         || life.tracking().reminders().containsKey(receiver));

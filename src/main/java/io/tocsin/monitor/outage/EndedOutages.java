@@ -1,9 +1,9 @@
 package io.tocsin.monitor.outage;
 
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -33,7 +33,7 @@ final class EndedOutages {
      * @param resolved the last alerts of some keys, of any type
      * @param isSilenced whether a silence that is not over at an instant names an outage
      */
-    EndedOutages(List<Life> resolved, BiPredicate<AlertKey, Instant> isSilenced) {
+    EndedOutages(List<StoredAlert> resolved, BiPredicate<AlertKey, Instant> isSilenced) {
         this.isSilenced = isSilenced;
         resolved.stream()
                 .filter(life -> Outage.isAbout(life.alert()))
@@ -78,7 +78,7 @@ final class EndedOutages {
     }
 
     /** The last alerts of those that had one. */
-    List<Life> alerts() {
+    List<StoredAlert> alerts() {
         return byName.values().stream()
                 .map(outage -> outage.resolved)
                 .filter(Objects::nonNull)

@@ -1,6 +1,6 @@
 package io.tocsin.monitor.outage;
 
-import io.tocsin.model.Life;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.Comparator;
 
@@ -11,7 +11,7 @@ import java.util.Comparator;
  * @param life its alert {@code node_failure}, or else {@code node_silent}; if neither has fired, the alert about its failing check
  * @param suspected whether only such a check says so
  */
-record Loss(String node, Instant lastHeard, Life life, boolean suspected) {
+record Loss(String node, Instant lastHeard, StoredAlert life, boolean suspected) {
     static final Comparator<Loss> EARLIEST_FIRST =
             Comparator.comparing(Loss::lastHeard).thenComparing(Loss::node);
 

@@ -3,8 +3,8 @@ package io.tocsin.monitor.outage;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
+import io.tocsin.tracking.StoredAlert;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -24,14 +24,14 @@ import java.util.function.Function;
  * @param restating those of them that only say the same for one server or one rack, and so are resolved with it. A degraded array is not
  *     among them, as that person has not been told of it
  */
-public record LossesBelow(List<Life> all, List<Life> restating) {
+public record LossesBelow(List<StoredAlert> all, List<StoredAlert> restating) {
     /**
      * Finds them. Both lists are empty for any other alert. One whose problem is gone stands for no server, so it has only the first signs
      * of its return.
      *
      * @param open an open alert by its id; null if there is none
      */
-    public static LossesBelow of(Life several, SessionView session, Function<String, Life> open) {
+    public static LossesBelow of(StoredAlert several, SessionView session, Function<String, StoredAlert> open) {
         Alert alert = several.alert();
         if (!Outage.isAbout(alert) && !NodeLosses.isAboutSeveral(alert)) {
             return new LossesBelow(List.of(), List.of());
@@ -45,7 +45,7 @@ public record LossesBelow(List<Life> all, List<Life> restating) {
                 .map(open)
                 .filter(life -> life != null && NodeLosses.isLoss(life.alert().alertType()) && isHeldBack(life.alert()))
                 .forEach(life -> servers.add(life.alert().node()));
-        Map<String, Life> found = new TreeMap<>();
+        Map<String, StoredAlert> found = new TreeMap<>();
         servers.stream()
                 .flatMap(node -> session.alertsAbout(node).stream())
                 .map(open)
@@ -65,14 +65,15 @@ public record LossesBelow(List<Life> all, List<Life> restating) {
                             && found.putIfAbsent(life.alert().id(), life) == null)
                     .forEach(life -> causes.add(life.alert().id()));
         }
-        List<Life> restating = found.values().stream()
+        List<StoredAlert> restating = found.values().stream()
                 .filter(life -> restates(life.alert(), servers))
                 .toList();
         return new LossesBelow(List.copyOf(found.values()), restating);
     }
 
     /** The alerts about the checks of its servers, unless the loss of that server is known, and so pages without it. */
-    private static List<Life> signsOfReturn(Alert several, SessionView session, Function<String, Life> open) {
+    private static List<StoredAlert> signsOfReturn(
+            Alert several, SessionView session, Function<String, StoredAlert> open) {
         return session.nodesOf(several).stream()
                 .map(node -> session.alertsAbout(node).stream()
                         .map(open)

@@ -10,18 +10,18 @@ import io.tocsin.model.Connection;
 import io.tocsin.model.FailedNode;
 import io.tocsin.model.Finding;
 import io.tocsin.model.HealthCheck;
-import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
-import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Rules;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
-import io.tocsin.model.ShownAlert;
 import io.tocsin.model.Source;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.coverage.ResponseCoverage;
 import io.tocsin.monitor.coverage.SeveralNodes;
+import io.tocsin.sources.SeenSource;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.OutageResponse;
+import io.tocsin.tracking.ShownAlert;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -53,13 +53,13 @@ final class NodeLosses {
     private static final Set<String> CHECKS = Set.of("health_check_failed", "health_check_timeout");
 
     private final SessionView session;
-    private final Function<String, Life> open;
+    private final Function<String, StoredAlert> open;
     private final BiPredicate<String, Instant> isSilenced;
     private final Instant startedAt;
 
     NodeLosses(
             SessionView session,
-            Function<String, Life> open,
+            Function<String, StoredAlert> open,
             BiPredicate<String, Instant> isSilenced,
             Instant startedAt) {
         this.startedAt = startedAt;
@@ -89,12 +89,12 @@ final class NodeLosses {
     }
 
     /** Whether somebody has been notified of an alert. */
-    static boolean isKnown(Life life) {
+    static boolean isKnown(StoredAlert life) {
         return namesSomebody(life.tracking().heard());
     }
 
     /** The open alerts about a node that {@link #matters matter}. */
-    Stream<Life> alertsOf(String node) {
+    Stream<StoredAlert> alertsOf(String node) {
         return session.alertsAbout(node).stream()
                 .map(open)
                 .filter(life -> life != null && matters(life.alert()))
@@ -104,7 +104,7 @@ final class NodeLosses {
     /** When an alert first said, outside a silence, that a node is lost, which may be long before its death; empty if none has fired. */
     Optional<Instant> firstFiredAt(String node) {
         return alertsOf(node)
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .filter(alert -> isLoss(alert.alertType()) && alert.firedAt() != null)
                 .filter(alert ->
                         !isSilenced(alert) || alert.suppression().since().isAfter(alert.firedAt()))
@@ -114,11 +114,11 @@ final class NodeLosses {
 
     /** Null if the node is neither lost nor suspected. */
     Loss of(String node, Instant now) {
-        Life fired = alertsOf(node)
+        StoredAlert fired = alertsOf(node)
                 .filter(life -> isLoss(life.alert().alertType()) && isPresent(life))
                 .min(Comparator.comparing(
-                                (Life life) -> !life.alert().alertType().equals(FAILURE))
-                        .thenComparing(Life.OLDEST_FIRST))
+                                (StoredAlert life) -> !life.alert().alertType().equals(FAILURE))
+                        .thenComparing(StoredAlert.OLDEST_FIRST))
                 .orElse(null);
         Source source = session.sources().node(node);
         if (fired != null) {
@@ -134,7 +134,7 @@ final class NodeLosses {
         return alertsOf(node)
                 .filter(life -> failedChecks(life)
                         .anyMatch(check -> hasMissedTwoRounds(source, check, now) && !hasOutlived(source, life, check)))
-                .min(Life.OLDEST_FIRST)
+                .min(StoredAlert.OLDEST_FIRST)
                 .map(life -> new Loss(node, allowingForRestart(node, source.lastSeen()), life, true))
                 .orElse(null);
     }
@@ -148,7 +148,7 @@ final class NodeLosses {
             return lastHeard;
         }
         List<Alert> before = alertsOf(node)
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .filter(alert -> alert.since().isBefore(startedAt))
                 .toList();
         if (before.stream().anyMatch(alert -> isLoss(alert.alertType()))) {
@@ -176,7 +176,7 @@ final class NodeLosses {
         return source == null || source.heard() || source.lastSeen() == null ? otherwise : source.lastSeen();
     }
 
-    static boolean isPresent(Life life) {
+    static boolean isPresent(StoredAlert life) {
         return life.alert().state() != AlertState.PENDING
                 && !life.tracking().isNormal()
                 && !FailedNode.hasReportedAgain(life.alert());
@@ -194,7 +194,7 @@ final class NodeLosses {
                         .anyMatch(one -> one instanceof HealthCheck check && check.connection() == Connection.NONE);
     }
 
-    private static Stream<HealthCheck> failedChecks(Life life) {
+    private static Stream<HealthCheck> failedChecks(StoredAlert life) {
         return life.because().stream()
                 .flatMap(because -> because.facts().stream())
                 .filter(HealthCheck.class::isInstance)
@@ -250,7 +250,7 @@ final class NodeLosses {
     }
 
     /** A node that reports every minute is alive between its reports, although a firewall has kept a probe from it for hours. */
-    private static boolean hasOutlived(Source source, Life failed, HealthCheck check) {
+    private static boolean hasOutlived(Source source, StoredAlert failed, HealthCheck check) {
         return source.lastSeen()
                 .isAfter(failed.alert().since().plus(Rules.patience(check).dividedBy(3)));
     }
@@ -332,7 +332,7 @@ final class NodeLosses {
 
     /** The severity that the failure of a suspected node will have; null if an exception switches it off or holds it back. */
     Severity expectedSeverity(Loss loss) {
-        Standing expected = new Standing(
+        ActiveFinding expected = new ActiveFinding(
                 isFailing(loss)
                         ? Finding.of(FAILURE, loss.node()).critical(FAILURE)
                         : Finding.of(SILENCE, loss.node()).warning(SILENCE),
@@ -340,7 +340,7 @@ final class NodeLosses {
                 List.of(),
                 0);
         return session.exceptions().apply(List.of(expected), false, null).stream()
-                .map(Standing::finding)
+                .map(ActiveFinding::finding)
                 .filter(finding -> finding.holdFor().isZero())
                 .map(Finding::severity)
                 .findFirst()
@@ -371,7 +371,7 @@ final class NodeLosses {
                     .filter(seen::add)
                     .map(open)
                     .filter(Objects::nonNull)
-                    .map(Life::alert)
+                    .map(StoredAlert::alert)
                     .filter(cause -> cause.severity().compareTo(least) >= 0
                             || session.concluded().inhibits(cause.id(), id))
                     .filter(cause -> !cause.alertType().equals(Outage.ALERT_TYPE))
@@ -396,7 +396,7 @@ final class NodeLosses {
         for (; router != null && passed.add(router); router = routerOf(router)) {
             alertsOf(router)
                     .filter(life -> life.alert().alertType().equals(FAILURE) && isPresent(life))
-                    .map(Life::alert)
+                    .map(StoredAlert::alert)
                     .filter(failure -> Rules.beganTogether(failure.since(), failedCheck.since()))
                     .forEach(failures::add);
         }

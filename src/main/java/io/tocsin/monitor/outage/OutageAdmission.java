@@ -1,10 +1,10 @@
 package io.tocsin.monitor.outage;
 
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
-import io.tocsin.model.OutageResponse;
 import io.tocsin.monitor.coverage.ResponseCoverage;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.tracking.OutageResponse;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
@@ -47,7 +47,7 @@ record OutageAdmission(AlertRegistry alerts, NodeLosses losses, OutageResponses 
 
     /** An outage that returns before it has resolved has a new wave, but no new page that could name a further server. */
     private boolean isLaterThanPage(TrackedOutage outage, Loss loss) {
-        Life life = alertOf(outage);
+        StoredAlert life = alertOf(outage);
         return life != null
                 && life.alert().firedAt() != null
                 && loss.lastHeard().isAfter(life.alert().firedAt().plus(Incident.ONE_OUTAGE));
@@ -65,7 +65,7 @@ record OutageAdmission(AlertRegistry alerts, NodeLosses losses, OutageResponses 
      */
     Set<String> outgrown(TrackedOutage outage, Loss worse, Instant now) {
         followResponses(outage, now);
-        Life life = alertOf(outage);
+        StoredAlert life = alertOf(outage);
         if (!responses.isOutgrown(outage, life, worse, losses, now)) {
             return Set.of();
         }
@@ -94,7 +94,7 @@ record OutageAdmission(AlertRegistry alerts, NodeLosses losses, OutageResponses 
         if (flaps(outage)) {
             return alertOf(outage).tracking().history().since();
         }
-        Life cause = alerts.life(outage.cause);
+        StoredAlert cause = alerts.life(outage.cause);
         if (cause != null && cause.alert().acknowledged()) {
             return cause.alert().ack().at();
         }
@@ -116,7 +116,7 @@ record OutageAdmission(AlertRegistry alerts, NodeLosses losses, OutageResponses 
     }
 
     /** Either may be null. */
-    private static boolean hasFiredAfter(Life life, Instant since) {
+    private static boolean hasFiredAfter(StoredAlert life, Instant since) {
         return since != null
                 && life != null
                 && life.alert().firedAt() != null
@@ -150,7 +150,7 @@ record OutageAdmission(AlertRegistry alerts, NodeLosses losses, OutageResponses 
     }
 
     boolean flaps(TrackedOutage outage) {
-        Life life = alertOf(outage);
+        StoredAlert life = alertOf(outage);
         return life != null && life.tracking().history().flaps();
     }
 
@@ -159,17 +159,17 @@ record OutageAdmission(AlertRegistry alerts, NodeLosses losses, OutageResponses 
         if (outage.mayHaveNewResponse) {
             followResponses(outage, now);
         }
-        Life life = alertOf(outage);
+        StoredAlert life = alertOf(outage);
         List<OutageResponse> stored =
                 life == null ? outage.responses : life.tracking().responses();
         if (stored.size() != outage.responses.size()
                 || outage.reviewedAt.equals(now) && !stored.equals(outage.responses)) {
             alerts.replaceAndStore(
-                    new Life(life.alert(), life.tracking().withResponses(outage.responses), life.because()));
+                    new StoredAlert(life.alert(), life.tracking().withResponses(outage.responses), life.because()));
         }
     }
 
-    private Life alertOf(TrackedOutage outage) {
+    private StoredAlert alertOf(TrackedOutage outage) {
         return alerts.life(outage.key);
     }
 }

@@ -1,19 +1,19 @@
 package io.tocsin.monitor.outage;
 
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Ack;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
-import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Severity;
-import io.tocsin.model.ShownAlert;
-import io.tocsin.model.Silence;
 import io.tocsin.monitor.coverage.ResponseCoverage;
 import io.tocsin.monitor.coverage.SeveralNodes;
 import io.tocsin.silence.MatcherSet;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.OutageResponse;
+import io.tocsin.tracking.ShownAlert;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ public final class OutageResponses {
 
     private final Supplier<SilenceIndex> silences;
     private final Function<Alert, OutageResponse.Routing> routing;
-    private final BiFunction<Life, Life, Set<Ack>> teamAcks;
+    private final BiFunction<StoredAlert, StoredAlert, Set<Ack>> teamAcks;
     private final SeveralNodes several;
 
     /**
@@ -57,7 +57,7 @@ public final class OutageResponses {
     public OutageResponses(
             Supplier<SilenceIndex> silences,
             Function<Alert, OutageResponse.Routing> routing,
-            BiFunction<Life, Life, Set<Ack>> teamAcks,
+            BiFunction<StoredAlert, StoredAlert, Set<Ack>> teamAcks,
             SeveralNodes several) {
         this.several = several;
         this.silences = silences;
@@ -68,7 +68,7 @@ public final class OutageResponses {
     /** Records an acknowledgement for the servers that the outage had at {@code asOf}, in place of an earlier one of the same person. */
     void acknowledged(
             TrackedOutage outage,
-            Life life,
+            StoredAlert life,
             String by,
             String via,
             List<List<LabelMatcher>> matchers,
@@ -88,7 +88,7 @@ public final class OutageResponses {
      *
      * @param life the open alert of the outage; null if it has none
      */
-    void follow(TrackedOutage outage, Life life, NodeLosses losses, Instant now) {
+    void follow(TrackedOutage outage, StoredAlert life, NodeLosses losses, Instant now) {
         Map<String, List<List<LabelMatcher>>> standing = new TreeMap<>();
         Map<String, Instant> silencedAt = new HashMap<>();
         acksOf(life).forEach(ack -> standing.put(OutageResponse.idOfAck(ack.by()), List.of()));
@@ -105,7 +105,7 @@ public final class OutageResponses {
     }
 
     /** When each response that stands was given. */
-    Stream<Instant> times(TrackedOutage outage, Life life, Instant now) {
+    Stream<Instant> times(TrackedOutage outage, StoredAlert life, Instant now) {
         return Stream.concat(
                 acksOf(life).map(ack -> givenAt(outage, ack)),
                 silencesOf(outage, life, now).map(Silence::createdAt));
@@ -120,7 +120,7 @@ public final class OutageResponses {
     }
 
     /** That of the whole alert, which may be null, and those of its teams. */
-    private static Stream<Ack> acksOf(Life life) {
+    private static Stream<Ack> acksOf(StoredAlert life) {
         return life == null
                 ? Stream.empty()
                 : Stream.concat(
@@ -130,7 +130,7 @@ public final class OutageResponses {
                                 .map(AffectedTeam::ack));
     }
 
-    private Stream<Silence> silencesOf(TrackedOutage outage, Life life, Instant now) {
+    private Stream<Silence> silencesOf(TrackedOutage outage, StoredAlert life, Instant now) {
         return silences
                 .get()
                 .naming(outage.key, life == null ? null : life.alert().id(), now)
@@ -138,7 +138,7 @@ public final class OutageResponses {
     }
 
     /** As {@link SeveralNodes#shown}; nothing if the outage has no alert. */
-    private Set<ShownAlert> named(Life life, String via, Instant until) {
+    private Set<ShownAlert> named(StoredAlert life, String via, Instant until) {
         return life == null ? Set.of() : several.shown(life, via, until);
     }
 
@@ -151,7 +151,7 @@ public final class OutageResponses {
             String id,
             List<List<LabelMatcher>> matchers,
             TrackedOutage outage,
-            Life life,
+            StoredAlert life,
             Set<ShownAlert> named,
             NodeLosses losses,
             Instant asOf,
@@ -178,7 +178,7 @@ public final class OutageResponses {
     private Set<ShownAlert> shown(
             Set<String> nodes,
             TrackedOutage outage,
-            Life life,
+            StoredAlert life,
             Set<ShownAlert> named,
             NodeLosses losses,
             Instant asOf,
@@ -207,7 +207,7 @@ public final class OutageResponses {
     }
 
     /** Whether each response that would keep people from being notified of a loss covers its server. */
-    boolean cover(TrackedOutage outage, Life life, Loss loss, NodeLosses losses, Instant now) {
+    boolean cover(TrackedOutage outage, StoredAlert life, Loss loss, NodeLosses losses, Instant now) {
         List<OutageResponse> holding = holding(outage, life, loss);
         if (holding.isEmpty()) {
             return true;
@@ -227,7 +227,7 @@ public final class OutageResponses {
      * Whether a server of an outage has become news for somebody who has responded, as when it has answered and now dies. If that
      * makes the whole outage more severe, an acknowledgement ends by itself, and so does a silence of its former severity.
      */
-    boolean isOutgrown(TrackedOutage outage, Life life, Loss loss, NodeLosses losses, Instant now) {
+    boolean isOutgrown(TrackedOutage outage, StoredAlert life, Loss loss, NodeLosses losses, Instant now) {
         Severity severity = losses.severity(loss);
         boolean pagesAgain = life != null
                 && severity.compareTo(life.alert().severity()) > 0
@@ -240,7 +240,7 @@ public final class OutageResponses {
      * A server may join as the rest of the wave, without a message, while it still answers. Its death after that wave is not the rest of it.
      * The same holds while a wider cause pages in place of the outage, as the messages about that cause may not have counted the server.
      */
-    private static boolean diesUncounted(TrackedOutage outage, Life life, Loss loss) {
+    private static boolean diesUncounted(TrackedOutage outage, StoredAlert life, Loss loss) {
         Instant waveEnd = outage.waveEnd(life);
         if (waveEnd == null
                 || outage.cause == null
@@ -258,7 +258,7 @@ public final class OutageResponses {
     }
 
     /** Judges anew the servers that have joined or died since an instant, and returns those that a response does not cover. */
-    Set<String> uncoveredSince(Instant asOf, TrackedOutage outage, Life life, NodeLosses losses, Instant now) {
+    Set<String> uncoveredSince(Instant asOf, TrackedOutage outage, StoredAlert life, NodeLosses losses, Instant now) {
         follow(outage, life, losses, now);
         Set<String> uncovered = new TreeSet<>();
         for (String node : outage.down) {
@@ -276,7 +276,7 @@ public final class OutageResponses {
     }
 
     /** Has the responses that have covered a server stand for it in later returns too. If it still answers, its death will be news. */
-    void joined(TrackedOutage outage, Life life, Loss loss, NodeLosses losses) {
+    void joined(TrackedOutage outage, StoredAlert life, Loss loss, NodeLosses losses) {
         List<OutageResponse> holding = holding(outage, life, loss);
         if (holding.isEmpty()) {
             return;
@@ -296,7 +296,7 @@ public final class OutageResponses {
     }
 
     /** All responses but those for other teams than that of a loss. Its own team is told of the outage in spite of these. */
-    private List<OutageResponse> holding(TrackedOutage outage, Life life, Loss loss) {
+    private List<OutageResponse> holding(TrackedOutage outage, StoredAlert life, Loss loss) {
         if (outage.responses.isEmpty() || life == null || loss.suspected()) {
             return outage.responses;
         }

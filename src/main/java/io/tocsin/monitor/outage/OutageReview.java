@@ -1,14 +1,14 @@
 package io.tocsin.monitor.outage;
 
 import io.tocsin.evaluate.SessionView;
+import io.tocsin.labels.LabelSets;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Because;
-import io.tocsin.model.LabelSets;
-import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Tracking;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -34,14 +34,14 @@ final class OutageReview {
 
     private final SessionView session;
     private final NodeLosses losses;
-    private final Function<String, Life> open;
+    private final Function<String, StoredAlert> open;
     private final Supplier<Stream<String>> lostElsewhere;
 
     /** @param lostElsewhere gives the nodes that are lost or unreachable, and belong to no outage */
     OutageReview(
             SessionView session,
             NodeLosses losses,
-            Function<String, Life> open,
+            Function<String, StoredAlert> open,
             Supplier<Stream<String>> lostElsewhere) {
         this.session = session;
         this.losses = losses;
@@ -121,7 +121,7 @@ final class OutageReview {
                 .map(open)
                 // a response to the outage does not end the escalation of a rack that people were told of apart from it
                 .filter(life -> life != null && (outage.responses.isEmpty() || !NodeLosses.isKnown(life)))
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .filter(alert -> NodeLosses.isAboutAPlace(alert) && isMostlyAmong(session.nodesOf(alert), outage))
                 .filter(alert -> !outage.causesOfOthers.contains(alert.id()))
                 .forEach(alert -> outage.parts.add(alert.id()));
@@ -132,7 +132,7 @@ final class OutageReview {
     }
 
     private void findSeverity(TrackedOutage outage, List<Loss> down, Instant now) {
-        Stream<Life> alerts = Stream.concat(
+        Stream<StoredAlert> alerts = Stream.concat(
                 down.stream()
                         .flatMap(loss -> losses.alertsOf(loss.node()))
                         .filter(life -> NodeLosses.isLoss(life.alert().alertType())),
@@ -155,10 +155,10 @@ final class OutageReview {
     }
 
     /** The severity that an alert has or is about to get; null if it has none yet. Plans a review for the holds that end later. */
-    private static Severity severitySoon(Life life, TrackedOutage outage, Instant now) {
+    private static Severity severitySoon(StoredAlert life, TrackedOutage outage, Instant now) {
         Severity worst = NodeLosses.isPresent(life) ? life.alert().severity() : null;
-        for (Because because : life.because()) {
-            for (Tracking.Hold hold : life.tracking().holds()) {
+        for (StoredFinding because : life.because()) {
+            for (LifecycleState.Hold hold : life.tracking().holds()) {
                 boolean raises = hold.rule().equals(because.rule().name())
                         && hold.severity() == because.severity()
                         && (worst == null || hold.severity().compareTo(worst) > 0);

@@ -7,21 +7,21 @@ import io.tocsin.evaluate.OutageFacts;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.AlertPhase;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
-import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.coverage.ResponseCoverage;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.silence.AccountScope;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.OutageResponse;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ public final class Outages implements AlertFollower {
     private final RuleSession session;
     private final OutageFacts facts;
     private final AlertRegistry alerts;
-    private final Function<String, Life> open;
+    private final Function<String, StoredAlert> open;
     private final NodeLosses losses;
     private final OutageReview review;
     private final OutageResponses responses;
@@ -108,7 +108,7 @@ public final class Outages implements AlertFollower {
             AlertRegistry alerts,
             BiPredicate<String, Instant> isSilenced,
             OutageResponses responses,
-            List<Life> resolved,
+            List<StoredAlert> resolved,
             Instant startedAt) {
         this.cluster = cluster;
         this.responses = responses;
@@ -136,7 +136,7 @@ public final class Outages implements AlertFollower {
         Stream.of(current, latest, single).forEach(Map::clear);
         Stream.of(singleByTime, unreachable, changedNodes).forEach(Set::clear);
         nextDeadline = null;
-        for (Life life : wanted ? alerts.openLives() : List.<Life>of()) {
+        for (StoredAlert life : wanted ? alerts.openLives() : List.<StoredAlert>of()) {
             changed(life.alert(), false);
             if (life.alert().alertType().equals(Outage.ALERT_TYPE)) {
                 restore(life, now);
@@ -147,14 +147,14 @@ public final class Outages implements AlertFollower {
         before.forEach(latest::putIfAbsent);
     }
 
-    private void restore(Life stored, Instant now) {
+    private void restore(StoredAlert stored, Instant now) {
         Alert alert = stored.alert();
         TrackedOutage outage = TrackedOutage.of(stored);
         ended.remove(outage.name);
         current.put(outage.name, outage);
         outage.cause = causeOf(alert);
         Set<String> down = new TreeSet<>(alert.namedNodes());
-        for (Life life : alerts.openLives()) {
+        for (StoredAlert life : alerts.openLives()) {
             Alert other = life.alert();
             if (alert.id().equals(causeOf(other)) && NodeLosses.isAboutAPlace(other)) {
                 outage.parts.add(other.id());
@@ -250,14 +250,14 @@ public final class Outages implements AlertFollower {
                 outage.stillDown.addAll(known);
             }
             outage.reviewBy(now);
-            Life life = alertOf(outage);
+            StoredAlert life = alertOf(outage);
             alerts.replaceAndStore(
-                    new Life(life.alert(), life.tracking().withResponses(outage.responses), life.because()));
+                    new StoredAlert(life.alert(), life.tracking().withResponses(outage.responses), life.because()));
         }
     }
 
     @Override
-    public void changed(Decision.Changed changed, Life stored, Cause cause, Instant now) {
+    public void changed(Decision.Changed changed, StoredAlert stored, TransitionCause cause, Instant now) {
         TrackedOutage outage = outageOf(stored.alert());
         if (outage != null && !changed.discarded()) {
             outage.resolved = stored.alert().open() ? null : stored;
@@ -275,7 +275,7 @@ public final class Outages implements AlertFollower {
     }
 
     @Override
-    public void leftKey(Life before) {
+    public void leftKey(StoredAlert before) {
         changed(before.alert(), false);
     }
 
@@ -284,7 +284,7 @@ public final class Outages implements AlertFollower {
     }
 
     /** The last alerts of the outages that are over, from which a monitor restores them. */
-    public List<Life> endedAlerts() {
+    public List<StoredAlert> endedAlerts() {
         return ended.alerts();
     }
 
@@ -305,8 +305,8 @@ public final class Outages implements AlertFollower {
         }
         long before = facts.changes();
         for (AlertKey key : keys) {
-            for (Standing one :
-                    NodeLosses.isLoss(key.alertType()) ? session.view().findings(key) : List.<Standing>of()) {
+            for (ActiveFinding one :
+                    NodeLosses.isLoss(key.alertType()) ? session.view().findings(key) : List.<ActiveFinding>of()) {
                 String node = one.finding().node();
                 TrackedOutage outage = latest.get(node);
                 if (outage != null
@@ -389,7 +389,7 @@ public final class Outages implements AlertFollower {
 
     /** An outage that ends because its servers have got worse, or have gone to another one, must not sound as if they were back. */
     @Override
-    public Life ending(Life life, Instant now) {
+    public StoredAlert ending(StoredAlert life, Instant now) {
         TrackedOutage outage = outageOf(life.alert());
         List<String> down = outage == null
                 ? List.of()
@@ -403,7 +403,7 @@ public final class Outages implements AlertFollower {
     }
 
     private boolean explainsOtherNodes(String alertId) {
-        Life cause = open.apply(alertId);
+        StoredAlert cause = open.apply(alertId);
         return cause != null
                 && !cause.alert().alertType().equals(Outage.ALERT_TYPE)
                 && session.view().concluded().consequences(alertId).stream()
@@ -639,7 +639,7 @@ public final class Outages implements AlertFollower {
             return;
         }
         String formerCause = outage.cause;
-        Life life = alertOf(outage);
+        StoredAlert life = alertOf(outage);
         outage.escalates = life != null
                 && life.phase() == AlertPhase.ACTIVE
                 && life.alert().level() > 0
@@ -676,7 +676,7 @@ public final class Outages implements AlertFollower {
         }
     }
 
-    private Life alertOf(TrackedOutage outage) {
+    private StoredAlert alertOf(TrackedOutage outage) {
         return alerts.life(outage.key);
     }
 

@@ -4,10 +4,10 @@ import io.tocsin.evaluate.exceptions.AppliedExceptions;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
-import io.tocsin.model.OutageResponse;
 import io.tocsin.model.Severity;
+import io.tocsin.tracking.OutageResponse;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -104,7 +104,7 @@ final class TrackedOutage {
     boolean escalates;
 
     /** Its last alert, once that has resolved; null before. */
-    Life resolved;
+    StoredAlert resolved;
 
     /** Whether it was restored between two waves, so that {@link #began} is that of one which is over. */
     private boolean isBetweenWaves;
@@ -115,7 +115,7 @@ final class TrackedOutage {
     }
 
     /** The outage of a stored alert. None of its servers counts as down yet. */
-    static TrackedOutage of(Life life) {
+    static TrackedOutage of(StoredAlert life) {
         Alert alert = life.alert();
         TrackedOutage outage = new TrackedOutage(alert.key());
         outage.began = Outage.beganOf(alert);
@@ -143,7 +143,7 @@ final class TrackedOutage {
      *
      * @param life its open alert; null if it has none
      */
-    Instant waveEnd(Life life) {
+    Instant waveEnd(StoredAlert life) {
         return life == null || life.alert().firedAt() == null || wave() == null
                 ? null
                 : Collections.max(List.of(wave(), life.alert().firedAt())).plus(Incident.ONE_OUTAGE);

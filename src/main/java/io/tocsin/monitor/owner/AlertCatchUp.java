@@ -2,15 +2,15 @@ package io.tocsin.monitor.owner;
 
 import io.tocsin.bus.Address;
 import io.tocsin.bus.AlertJson;
-import io.tocsin.bus.CommandKeys;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.serve.CommandKeys;
 import io.tocsin.store.History;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -147,7 +147,7 @@ final class AlertCatchUp {
         JsonArray unknown = new JsonArray();
         JsonArray undecided = new JsonArray();
         for (String id : ids) {
-            Alert stored = history.life(id).map(Life::alert).orElse(null);
+            Alert stored = history.life(id).map(StoredAlert::alert).orElse(null);
             if (stored != null && (!stored.open() || open.ids().contains(id))) {
                 alerts.add(AlertJson.encode(stored));
             } else if (stored == null && open.complete() && !open.ids().contains(id)) {

@@ -1,9 +1,9 @@
 package io.tocsin.monitor.owner;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.lane.ClusterDirectory;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.store.Store;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

@@ -2,7 +2,6 @@ package io.tocsin.monitor.owner;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.membership.Ownership;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.monitor.lane.ClusterDirectory;
@@ -10,6 +9,7 @@ import io.tocsin.monitor.port.Commands;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.sources.TelemetryBatch;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;

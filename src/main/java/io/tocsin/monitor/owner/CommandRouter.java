@@ -2,16 +2,16 @@ package io.tocsin.monitor.owner;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.bus.CommandKeys;
 import io.tocsin.bus.Failure;
 import io.tocsin.membership.Ownership;
-import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.lane.ClusterDirectory;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.CommandReader;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.serve.CommandKeys;
 import io.tocsin.store.Store;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -134,7 +134,7 @@ final class CommandRouter {
     }
 
     /** Only the owner knows whether the problem of a resolved alert is back, or may still come back. */
-    private Future<String> cluster(Life life, Command command) {
+    private Future<String> cluster(StoredAlert life, Command command) {
         boolean mayGoOn = command.followsReturns()
                 && life.tracking().episode() != null
                 && directory.known().contains(life.alert().cluster());
@@ -157,7 +157,7 @@ final class CommandRouter {
                         : Future.failedFuture(unknown));
     }
 
-    private static String describeClosed(Life life) {
+    private static String describeClosed(StoredAlert life) {
         return Optional.ofNullable(life.alert().resolution())
                 .map(resolution -> "alert " + life.alert().id() + " is resolved: " + resolution.because())
                 .orElse("alert " + life.alert().id() + " is not open here");

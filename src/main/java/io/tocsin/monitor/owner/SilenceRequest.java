@@ -1,15 +1,15 @@
 package io.tocsin.monitor.owner;
 
-import io.tocsin.bus.CommandKeys;
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Silence;
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeParser;
 import io.tocsin.monitor.port.SilenceRequests;
 import io.tocsin.platform.call.RequestFields;
+import io.tocsin.platform.time.TimeParser;
+import io.tocsin.serve.CommandKeys;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.silence.MatcherSet;
+import io.tocsin.silence.Silence;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.DateTimeException;

@@ -2,12 +2,12 @@ package io.tocsin.monitor.owner;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Failure;
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.lane.ClusterDirectory;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.sources.TelemetryBatch;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

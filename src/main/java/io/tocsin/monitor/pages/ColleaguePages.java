@@ -3,13 +3,10 @@ package io.tocsin.monitor.pages;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Cause;
 import io.tocsin.model.DidYouMean;
-import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
 import io.tocsin.model.PageAlert;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.port.Command;
@@ -19,6 +16,9 @@ import io.tocsin.monitor.responses.CommandResult;
 import io.tocsin.monitor.settle.SettleLoop;
 import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -56,9 +56,9 @@ public final class ColleaguePages implements AlertFollower {
     }
 
     /** Gives the stored pages their findings again. */
-    public void restore(List<Life> stored) {
+    public void restore(List<StoredAlert> stored) {
         stored.stream()
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .filter(PageAlert::is)
                 .forEach(page ->
                         assume(page.key(), PageAlert.target(page), PageAlert.text(page), PageAlert.author(page)));
@@ -89,14 +89,14 @@ public final class ColleaguePages implements AlertFollower {
             return refused(open.size() + " pages are open");
         }
         assume(key, page.to(), page.message(), page.by());
-        settleLoop.settle(Cause.COMMAND, now);
+        settleLoop.settle(TransitionCause.COMMAND, now);
         return accepted(alerts.life(key).alert(), false, now);
     }
 
     private void assume(AlertKey key, String target, String text, String author) {
         open.add(key);
-        evidence.assume(
-                new Standing(PageAlert.finding(key.subject(), target, text, author), PageAlert.RULE, List.of(), 0));
+        evidence.assume(new ActiveFinding(
+                PageAlert.finding(key.subject(), target, text, author), PageAlert.RULE, List.of(), 0));
     }
 
     /** The rotas and people. A site that keeps its rota at another service has a receiver in the place of the default one. */
@@ -115,7 +115,7 @@ public final class ColleaguePages implements AlertFollower {
         return open.stream()
                 .map(alerts::life)
                 .filter(Objects::nonNull)
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .filter(page ->
                         PageAlert.author(page).equals(author) && !page.acknowledged() && page.suppression() == null)
                 .toList();
@@ -164,7 +164,7 @@ public final class ColleaguePages implements AlertFollower {
     }
 
     @Override
-    public Life ending(Life life, Instant now) {
+    public StoredAlert ending(StoredAlert life, Instant now) {
         AlertKey key = life.alert().key();
         if (open.remove(key)) {
             evidence.report(key.alertType(), key.subject(), null);

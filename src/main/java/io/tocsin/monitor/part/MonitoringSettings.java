@@ -1,7 +1,7 @@
 package io.tocsin.monitor.part;
 
 import io.tocsin.evaluate.RulesSettings;
-import io.tocsin.model.LabelMapping;
+import io.tocsin.labels.LabelMapping;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.silence.MaintenanceSettings;

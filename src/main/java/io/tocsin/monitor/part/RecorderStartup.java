@@ -2,12 +2,12 @@ package io.tocsin.monitor.part;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.health.MemberProblems;
 import io.tocsin.monitor.lane.LaneSettings;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.platform.files.FileErrors;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.record.Recorder;
 import io.tocsin.record.RecordingHeader;
 import io.tocsin.record.RecordingSettings;

@@ -3,11 +3,11 @@ package io.tocsin.monitor.part;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.evaluate.SeriesGrowth;
 import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.model.Budget;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.platform.process.HeapNearlyFull;
+import io.tocsin.sources.HeapBudget;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How many series this process takes: as many as the settings allow and the {@link Budget} of its heap has room for. Existing series
+ * How many series this process takes: as many as the settings allow and the {@link HeapBudget} of its heap has room for. Existing series
  * go on. Finds out whose input is refused, for an alert about it, and whether other rules would fit.
  */
 public final class SeriesCapacity {
@@ -57,10 +57,10 @@ public final class SeriesCapacity {
     private final long heapBytes;
     private final HeapNearlyFull heap = new HeapNearlyFull();
     private final SeriesLimit evaluated;
-    private final Budget budget;
+    private final HeapBudget budget;
 
     /** By key: the first refusal of each, and when the last one was. */
-    private final Map<String, Budget.Refusal> refusals = new LinkedHashMap<>();
+    private final Map<String, HeapBudget.Refusal> refusals = new LinkedHashMap<>();
 
     private final Map<String, Instant> refusedAt = new HashMap<>();
     private String reason;
@@ -77,7 +77,7 @@ public final class SeriesCapacity {
         this.heapBytes = heapBytes;
         // the last quarter of the heap is for requests and garbage
         this.budget =
-                new Budget(Math.max(heapBytes / 4, heapBytes / 4 * 3 - OWN_BYTES), heapBytes / RESERVE_PARTS, heap);
+                new HeapBudget(Math.max(heapBytes / 4, heapBytes / 4 * 3 - OWN_BYTES), heapBytes / RESERVE_PARTS, heap);
         this.evaluated = new SeriesLimit((int) Math.min(max, room()), budget);
     }
 
@@ -91,7 +91,7 @@ public final class SeriesCapacity {
     }
 
     /** For what collectors remember, which has the same room. */
-    public Budget forCollectors() {
+    public HeapBudget forCollectors() {
         return budget;
     }
 
@@ -123,7 +123,7 @@ public final class SeriesCapacity {
         double total = sum(registry.find("tocsin_collect_dropped_total").tag("reason", "max_series"));
         if (total > refused) {
             refused = total;
-            note("groups", new Budget.Refusal("new series of histograms and computed readings", null, false), now);
+            note("groups", new HeapBudget.Refusal("new series of histograms and computed readings", null, false), now);
         }
         String before = problem;
         problem = refusals.isEmpty() ? null : describe();
@@ -137,10 +137,10 @@ public final class SeriesCapacity {
 
     /** Whether the {@link #problem} is that a critical alert was refused. */
     public boolean isCritical() {
-        return refusals.values().stream().anyMatch(Budget.Refusal::critical);
+        return refusals.values().stream().anyMatch(HeapBudget.Refusal::critical);
     }
 
-    private void note(String key, Budget.Refusal refusal, Instant now) {
+    private void note(String key, HeapBudget.Refusal refusal, Instant now) {
         long alike = refusals.values().stream()
                 .filter(one -> (one.from() == null) == (refusal.from() == null) && one.critical() == refusal.critical())
                 .count();
@@ -152,13 +152,13 @@ public final class SeriesCapacity {
     }
 
     private String describe() {
-        String what = named(Budget.Refusal::what);
-        String from = named(Budget.Refusal::from);
+        String what = named(HeapBudget.Refusal::what);
+        String from = named(HeapBudget.Refusal::from);
         return (what.isEmpty() ? "new series" : what) + " are refused: " + reason
                 + (from.isEmpty() ? "" : "; sent from " + from);
     }
 
-    private String named(Function<Budget.Refusal, String> part) {
+    private String named(Function<HeapBudget.Refusal, String> part) {
         return refusals.values().stream()
                 .sorted(Comparator.comparing(one -> !one.critical()))
                 .map(part)

@@ -1,19 +1,19 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Paging;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Tracking;
 import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.store.outbox.ChangeFilter;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ public final class Addressing {
      * @param ungrouped the receivers whose notification waits for no group: their reminders are due together as it is, and a
      *     stand-in is late already
      */
-    public record Addressed(Life life, List<Notification> notifications, Set<String> ungrouped) {}
+    public record Addressed(StoredAlert life, List<Notification> notifications, Set<String> ungrouped) {}
 
     /**
      * Addresses the notices of one alert.
@@ -73,7 +73,7 @@ public final class Addressing {
             Predicate<String> inPlace,
             Function<String, ChangeFilter> kinds,
             BiFunction<Alert, AffectedTeam, Alert> shown) {
-        Life life = notices.life;
+        StoredAlert life = notices.life;
         List<Notification> notifications = new ArrayList<>();
         Map<String, Instant> reminders = new HashMap<>(notices.reminders());
         Set<String> ungrouped = new HashSet<>();
@@ -130,7 +130,7 @@ public final class Addressing {
      * call about a service that is down for four minutes at a time.
      */
     private static Notice keepingItsTime(Notice notice, Notices notices) {
-        Paging.Wait wait = notices.life.tracking().paging().waiting().get(notice.receiver());
+        PagingState.Wait wait = notices.life.tracking().paging().waiting().get(notice.receiver());
         // a wait that a hand-over has passed on may begin in the future, and must not postpone the page about a return
         boolean keeps = wait != null
                 && wait.from().isBefore(notices.now)
@@ -238,9 +238,9 @@ public final class Addressing {
     }
 
     /** The alert that remembers who knows it, when they are reminded, and which of its names have led to no receiver. */
-    private static Life lifeAfter(Notices notices, Map<String, Instant> reminders) {
-        Life life = notices.life;
-        Tracking old = life.tracking();
+    private static StoredAlert lifeAfter(Notices notices, Map<String, Instant> reminders) {
+        StoredAlert life = notices.life;
+        LifecycleState old = life.tracking();
         Set<String> passedOver = new TreeSet<>(old.passedOver());
         if (life.alert().state() != AlertState.PENDING) {
             passedOver.addAll(notices.recipients.unreached(notices.routes, notices.now));
@@ -251,7 +251,7 @@ public final class Addressing {
                 && old.paging().equals(notices.paging());
         return same
                 ? life
-                : new Life(
+                : new StoredAlert(
                         life.alert(),
                         old.withReceivers(notices.heard(), passedOver, reminders)
                                 .with(notices.paging()),

@@ -1,11 +1,11 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.Transition;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -32,7 +32,7 @@ public final class AlertChange {
     final Suppression skippedBy;
 
     /** How the alert was held back until this step; null if it was not. */
-    final Reason released;
+    final ChangeReason released;
 
     final boolean beginsToFlap;
     final boolean hasRevision;
@@ -45,18 +45,22 @@ public final class AlertChange {
      * @param hasRevision whether the alert has a new revision. The outbox takes one notification for each revision and receiver
      */
     public AlertChange(
-            Life life, List<Transition> changes, List<RouteEvent> events, Set<String> stepNames, boolean hasRevision) {
+            StoredAlert life,
+            List<Transition> changes,
+            List<RouteEvent> events,
+            Set<String> stepNames,
+            boolean hasRevision) {
         Suppression suppression = life.alert().suppression();
         boolean flapping = life.phase().flaps();
         this.released = changes.stream()
                 .map(Transition::reason)
-                .filter(Reason::heldBack)
+                .filter(ChangeReason::heldBack)
                 .findFirst()
                 .orElse(null);
         this.beginsToFlap =
                 flapping && changes.stream().anyMatch(one -> one.at().equals(suppression.since()));
         boolean passes =
-                beginsToFlap || flapping && (has(changes, ChangeKind.ACK_EXPIRED) || released == Reason.RELEASED);
+                beginsToFlap || flapping && (has(changes, ChangeKind.ACK_EXPIRED) || released == ChangeReason.RELEASED);
         boolean onlyEscalates = flapping && !passes && has(changes, ChangeKind.ESCALATED);
         // a step that has waited for a return comes with that return, of which nobody else is to hear
         this.transitions = onlyEscalates
@@ -135,6 +139,6 @@ public final class AlertChange {
     }
 
     private static boolean isGrowth(Transition transition) {
-        return transition != null && transition.reason() == Reason.CONSEQUENCES;
+        return transition != null && transition.reason() == ChangeReason.CONSEQUENCES;
     }
 }

@@ -1,11 +1,11 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Severity;
 import io.tocsin.model.UnknownImpact;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.AffectedTeam;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

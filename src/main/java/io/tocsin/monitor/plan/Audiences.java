@@ -2,11 +2,11 @@ package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
-import io.tocsin.model.Paging;
-import io.tocsin.model.Schedule;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.TimeOff;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +24,7 @@ public final class Audiences {
     private static final Comparator<Audience> MOST_SEVERE_FIRST =
             Comparator.comparing(Audience::severity).reversed();
 
-    private final Life life;
+    private final StoredAlert life;
     private final Recipients recipients;
     private final Instant now;
     private final Audience own;
@@ -36,7 +36,7 @@ public final class Audiences {
      *
      * @param routes the names that the rules route it to
      */
-    public Audiences(Life life, Set<String> routes, Recipients recipients, Instant now) {
+    public Audiences(StoredAlert life, Set<String> routes, Recipients recipients, Instant now) {
         this.life = life;
         this.recipients = recipients;
         this.now = now;
@@ -68,7 +68,8 @@ public final class Audiences {
      * Leaves out the people whose absence has begun since a step notified them, if somebody else is there. One who was notified while away
      * stays, as that was the last resort or a colleague's request.
      */
-    private Collection<String> withoutDeparted(Collection<String> names, Collection<String> routed, Schedule schedule) {
+    private Collection<String> withoutDeparted(
+            Collection<String> names, Collection<String> routed, EscalationSchedule schedule) {
         TimeOff timeOff = recipients.timeOff();
         if (timeOff.absences().isEmpty()
                 || names.stream().noneMatch(name -> recipients.leadsToSomebodyPresent(name, now))) {
@@ -166,7 +167,7 @@ public final class Audiences {
 
     /** Somebody who was notified as the next person or as a stand-in has no shift that could end. */
     private boolean answersFor(String person, String name, Instant at) {
-        Paging paging = life.tracking().paging();
+        PagingState paging = life.tracking().paging();
         boolean notifiedLast = person.equals(paging.people().get(name));
         if (name.endsWith(Recipients.NEXT)) {
             return notifiedLast;

@@ -1,10 +1,10 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.LastWord;
-import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.LastNotification;
+import io.tocsin.tracking.StoredAlert;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Finds the receivers that are owed a page, by comparing each route that waits for a response with its {@linkplain LastWord last words}. It
+ * Finds the receivers that are owed a page, by comparing each route that waits for a response with its {@linkplain LastNotification last words}. It
  * does not matter how the two have come to differ. For example, a warning becomes critical outside the hours of its row, and in the morning
  * the last word to that row is still the warning. The first row that fits a receiver applies:
  *
@@ -33,9 +33,9 @@ import java.util.function.Predicate;
  */
 public final class DuePages {
     private final Notices notices;
-    private final Life life;
+    private final StoredAlert life;
     private final AlertChange change;
-    private final Predicate<Life> isLeftToTeams;
+    private final Predicate<StoredAlert> isLeftToTeams;
 
     /** Each with the route that owes it the page. The own route comes first, and then the most severe team. */
     final Map<String, Audience> receivers = new TreeMap<>();
@@ -45,7 +45,7 @@ public final class DuePages {
      *
      * @param isLeftToTeams whether a cause belongs to nobody, and its affected teams are paged for all of it
      */
-    public DuePages(Notices notices, Predicate<Life> isLeftToTeams) {
+    public DuePages(Notices notices, Predicate<StoredAlert> isLeftToTeams) {
         this.notices = notices;
         this.life = notices.life;
         this.change = notices.change;
@@ -68,9 +68,9 @@ public final class DuePages {
     }
 
     /** Whether an alert can owe a page to a receiver that knows it. Most cannot, and this costs little to find out. */
-    public static boolean concern(Life life) {
+    public static boolean concern(StoredAlert life) {
         if (life.alert().state() == AlertState.FIRING && life.phase().mayNotify()) {
-            for (LastWord word : life.tracking().paging().lastWords().values()) {
+            for (LastNotification word : life.tracking().paging().lastWords().values()) {
                 if (!word.rings(life.alert().severity())) {
                     return true;
                 }
@@ -96,7 +96,7 @@ public final class DuePages {
                         .filter(name -> !isToldRota(name, route))
                         .toList());
         for (String receiver : untold.receivers()) {
-            LastWord word = notices.lastWord(receiver);
+            LastNotification word = notices.lastWord(receiver);
             boolean isDue = word == null
                     || !word.rings(route.severity())
                             && change.hasRevision

@@ -1,15 +1,15 @@
 package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.GroupState;
 import io.tocsin.model.Incident;
-import io.tocsin.model.LastWord;
-import io.tocsin.model.Life;
-import io.tocsin.model.Paging;
 import io.tocsin.model.Severity;
-import io.tocsin.model.WayKind;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.GroupState;
+import io.tocsin.tracking.LastNotification;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -37,9 +37,9 @@ import java.util.stream.Stream;
  */
 public final class FollowerNotices {
     private final Notices notices;
-    private final Life life;
-    private final Life leader;
-    private final Life cause;
+    private final StoredAlert life;
+    private final StoredAlert leader;
+    private final StoredAlert cause;
     private final Set<String> incidentReceivers;
 
     /**
@@ -48,7 +48,7 @@ public final class FollowerNotices {
      * @param leader null if it has resolved
      * @param cause its likely cause; null if it has none that is open
      */
-    public FollowerNotices(Notices notices, Life leader, Life cause) {
+    public FollowerNotices(Notices notices, StoredAlert leader, StoredAlert cause) {
         this.notices = notices;
         this.life = notices.life;
         this.leader = leader;
@@ -61,7 +61,7 @@ public final class FollowerNotices {
      *
      * @param hasChanged whether the alert has a new revision, for which the history is to say who was not notified
      */
-    public UnaryOperator<Life> plan(boolean hasChanged) {
+    public UnaryOperator<StoredAlert> plan(boolean hasChanged) {
         GroupState state = life.tracking().group();
         List<Notice> concerned =
                 notices.all().stream().filter(this::isPagedByLeader).toList();
@@ -93,7 +93,7 @@ public final class FollowerNotices {
         Instant since =
                 unnamed && state.unnamedSince() == null && !state.overdue() ? announcedAt() : state.unnamedSince();
         return planned -> {
-            Life joined = shares && !life.link().sharesIncident()
+            StoredAlert joined = shares && !life.link().sharesIncident()
                     ? planned.with(planned.alert()
                             .in(Incident.of(planned.alert())
                                     .withId(leader.alert().incidentId())
@@ -126,9 +126,9 @@ public final class FollowerNotices {
 
     /** A receiver whose hours have ended may still take the leader for acknowledged when it no longer is. */
     private boolean knowsLeader(String receiver) {
-        LastWord word = LastWord.of(leader, receiver);
+        LastNotification word = LastNotification.of(leader, receiver);
         return word != null
-                && (word.kind() != LastWord.Kind.TAKEN || leader.alert().acknowledged());
+                && (word.kind() != LastNotification.Kind.TAKEN || leader.alert().acknowledged());
     }
 
     /**
@@ -181,9 +181,9 @@ public final class FollowerNotices {
      * Whether the message about another alert waits longer than a quiet one would, as when a hand-over has passed a waiting call on. Calls
      * and incidents have no quiet message, so they wait for that of the other alert.
      */
-    private boolean comesLater(Life other, Notice notice) {
+    private boolean comesLater(StoredAlert other, Notice notice) {
         String receiver = notice.receiver();
-        Paging.Wait wait = other.tracking().paging().waiting().get(receiver);
+        PagingState.Wait wait = other.tracking().paging().waiting().get(receiver);
         return wait != null
                 && !isCall(receiver)
                 && !incidentReceivers.contains(receiver)
@@ -211,7 +211,7 @@ public final class FollowerNotices {
     }
 
     /** A follower whose acknowledgement has ended may have had no message since, so that its last one still reads as handled. */
-    private boolean isOnlyKnownAsTaken(Life other, String receiver) {
+    private boolean isOnlyKnownAsTaken(StoredAlert other, String receiver) {
         Instant told = other.tracking().group().mentions().messages().get(receiver);
         return notices.change.released != null
                 && other.link().follows()
@@ -220,7 +220,7 @@ public final class FollowerNotices {
     }
 
     private static boolean isCall(String receiver) {
-        return WayKind.of(receiver).equals(Optional.of(WayKind.CALL));
+        return ContactMethodKind.of(receiver).equals(Optional.of(ContactMethodKind.CALL));
     }
 
     private boolean isOnlyCalled(String receiver) {

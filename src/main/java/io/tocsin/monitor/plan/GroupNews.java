@@ -1,11 +1,11 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Reason;
-import io.tocsin.model.WayKind;
 import io.tocsin.monitor.plan.Notice.News;
 import io.tocsin.monitor.plan.Notice.Occasion;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.StoredAlert;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -18,11 +18,13 @@ public final class GroupNews {
     public static void tellCause(Notices notices) {
         Audience own = notices.audiences.own();
         News news = new News(
-                ChangeKind.FIRED, Reason.CONSEQUENCES, notices.life.alert().message());
+                ChangeKind.FIRED,
+                ChangeReason.CONSEQUENCES,
+                notices.life.alert().message());
         readers(notices, notices.life.tracking().heard())
                 .filter(one -> own.receivers().contains(one) && own.delay(one).isZero())
                 // a push would take the place of the page on the screen
-                .filter(one -> !WayKind.of(one).equals(Optional.of(WayKind.PUSH)))
+                .filter(one -> !ContactMethodKind.of(one).equals(Optional.of(ContactMethodKind.PUSH)))
                 .forEach(one -> notices.add(new Notice(one, own, news, Occasion.CHANGE)));
     }
 
@@ -30,7 +32,9 @@ public final class GroupNews {
     public static void tellIncident(Notices notices) {
         Audience own = notices.audiences.own();
         News news = new News(
-                ChangeKind.FIRED, Reason.CONSEQUENCES, notices.life.alert().message());
+                ChangeKind.FIRED,
+                ChangeReason.CONSEQUENCES,
+                notices.life.alert().message());
         own.receivers().stream()
                 .filter(one -> notices.kinds.keepIncidents().contains(one)
                         && notices.life.tracking().heard().contains(one))
@@ -39,11 +43,11 @@ public final class GroupNews {
 
     /** Tells the end of an alert to those who have last read that it is {@linkplain GroupState#awaitedBy not back yet}. */
     public static void tellAwaitedEnd(Notices notices) {
-        Life life = notices.life;
+        StoredAlert life = notices.life;
         if (notices.change.needsNoAction() && !life.alert().open()) {
             News news = new News(
                     ChangeKind.RESOLVED,
-                    Reason.CONSEQUENCES,
+                    ChangeReason.CONSEQUENCES,
                     life.alert().resolution().because());
             readers(notices, life.tracking().group().awaitedBy())
                     .filter(one -> !hasDelay(notices, one))
@@ -70,7 +74,7 @@ public final class GroupNews {
         return names.stream()
                 .filter(one -> notices.recipients.receivers().contains(one)
                         && !notices.kinds.keepIncidents().contains(one)
-                        && !WayKind.of(one).equals(Optional.of(WayKind.CALL)))
+                        && !ContactMethodKind.of(one).equals(Optional.of(ContactMethodKind.CALL)))
                 .sorted();
     }
 }

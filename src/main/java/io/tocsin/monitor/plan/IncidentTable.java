@@ -1,12 +1,12 @@
 package io.tocsin.monitor.plan;
 
+import io.tocsin.display.EffectsText;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.EffectsText;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
 import io.tocsin.model.Suppression;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,9 +43,9 @@ public final class IncidentTable {
     private static final int EFFECTS = 6;
 
     private final Function<String, Set<String>> consequences;
-    private final Function<Life, List<Alert>> effects;
-    private final Function<String, Life> open;
-    private final Consumer<Life> store;
+    private final Function<StoredAlert, List<Alert>> effects;
+    private final Function<String, StoredAlert> open;
+    private final Consumer<StoredAlert> store;
 
     /** When receivers are to be told of further consequences, by the id of the cause. */
     private final Map<String, Instant> growing = new HashMap<>();
@@ -66,9 +66,9 @@ public final class IncidentTable {
      */
     public IncidentTable(
             Function<String, Set<String>> consequences,
-            Function<Life, List<Alert>> effects,
-            Function<String, Life> open,
-            Consumer<Life> store) {
+            Function<StoredAlert, List<Alert>> effects,
+            Function<String, StoredAlert> open,
+            Consumer<StoredAlert> store) {
         this.consequences = consequences;
         this.effects = effects;
         this.open = open;
@@ -76,8 +76,8 @@ public final class IncidentTable {
     }
 
     /** An alert has become the consequence of another one. */
-    public void join(Life consequence, String causeId, Instant now) {
-        Life cause = open.apply(causeId);
+    public void join(StoredAlert consequence, String causeId, Instant now) {
+        StoredAlert cause = open.apply(causeId);
         if (cause == null || consequence == null) {
             return;
         }
@@ -104,12 +104,12 @@ public final class IncidentTable {
      */
     public void passOn(
             Function<Alert, Set<String>> notified,
-            Predicate<Life> mayPassOn,
+            Predicate<StoredAlert> mayPassOn,
             Set<String> incidentReceivers,
             Instant now) {
         fired.forEach((consequenceId, directCauseId) -> {
-            Life consequence = open.apply(consequenceId);
-            Life cause = topOfChain(open.apply(directCauseId), above -> isNew(above, now));
+            StoredAlert consequence = open.apply(consequenceId);
+            StoredAlert cause = topOfChain(open.apply(directCauseId), above -> isNew(above, now));
             if (consequence == null
                     || cause == null
                     || !isConsequence(consequence.alert(), directCauseId)
@@ -148,27 +148,27 @@ public final class IncidentTable {
      * The cause that is notified in place of one, which may be null. For example, a server was notified, and now its switch and the router
      * in front of that fire together.
      */
-    private Life topOfChain(Life cause, Predicate<Life> counts) {
+    private StoredAlert topOfChain(StoredAlert cause, Predicate<StoredAlert> counts) {
         Set<String> seen = new HashSet<>();
-        Life top = cause;
+        StoredAlert top = cause;
         while (top != null && seen.add(top.alert().id())) {
             Suppression by = top.alert().suppression();
-            Life above = by != null && by.kind() == Suppression.Kind.CONSEQUENCE ? open.apply(by.id()) : null;
+            StoredAlert above = by != null && by.kind() == Suppression.Kind.CONSEQUENCE ? open.apply(by.id()) : null;
             top = above != null && counts.test(above) ? above : top;
         }
         return top;
     }
 
-    private static boolean isNew(Life cause, Instant now) {
+    private static boolean isNew(StoredAlert cause, Instant now) {
         return cause.tracking().heard().isEmpty() && !cause.alert().firedAt().isBefore(now);
     }
 
-    private static boolean waits(Life cause) {
+    private static boolean waits(StoredAlert cause) {
         Suppression suppression = cause == null ? null : cause.alert().suppression();
         return suppression != null && suppression.kind() == Suppression.Kind.POSSIBLE_CONSEQUENCE;
     }
 
-    private static boolean mayTakeOver(Alert cause, Life consequence) {
+    private static boolean mayTakeOver(Alert cause, StoredAlert consequence) {
         return AlertPhase.of(cause).mayNotifyChanges()
                 // receivers are not notified of a cause that was acknowledged while it waited
                 && cause.state() == AlertState.FIRING
@@ -178,7 +178,7 @@ public final class IncidentTable {
     }
 
     /** The same alert with the names of its present consequences. */
-    public Life withConsequences(Life life) {
+    public StoredAlert withConsequences(StoredAlert life) {
         Alert alert = life.alert();
         List<Alert> likely = alert.open() ? effects.apply(life) : List.of();
         List<Alert> certain = presentConsequences(alert);
@@ -216,7 +216,7 @@ public final class IncidentTable {
         return ids.stream()
                 .map(open)
                 .filter(Objects::nonNull)
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .filter(one -> isConsequence(one, cause.id()))
                 .sorted(Comparator.comparing(Alert::since).thenComparing(Alert::id))
                 .toList();
@@ -237,7 +237,7 @@ public final class IncidentTable {
     }
 
     /** The causes of which receivers are to be told further consequences now. */
-    public List<Life> due(Instant now) {
+    public List<StoredAlert> due(Instant now) {
         if (growing.isEmpty()) {
             return List.of();
         }

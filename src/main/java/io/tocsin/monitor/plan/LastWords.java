@@ -1,14 +1,14 @@
 package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.LastWord;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Paging;
 import io.tocsin.model.Severity;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.LastNotification;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Records the {@link LastWord} to each receiver of an alert, in the transaction of its notifications. The first row that fits applies:
+ * Records the {@link LastNotification} to each receiver of an alert, in the transaction of its notifications. The first row that fits applies:
  *
  * <pre>
  * in this step                                        the last word is
@@ -34,30 +34,33 @@ public final class LastWords {
     private LastWords() {}
 
     /** An alert with a record for each receiver that knows it. Without one, a later rise of its severity would count as told. */
-    public static Life completed(Life life, Recipients recipients, Instant now) {
-        Paging paging = life.tracking().paging();
+    public static StoredAlert completed(StoredAlert life, Recipients recipients, Instant now) {
+        PagingState paging = life.tracking().paging();
         boolean hasLesserTeam = life.tracking().affected().stream()
                 .anyMatch(team -> team.route().severity().compareTo(life.alert().severity()) < 0);
         return life.with(paging.withLastWords(byReceiver(life.tracking().heard(), recipients, receiver -> {
-            LastWord word = LastWord.of(life, receiver);
-            Paging.Wait wait = paging.waiting().get(receiver);
+            LastNotification word = LastNotification.of(life, receiver);
+            PagingState.Wait wait = paging.waiting().get(receiver);
             boolean isPostponed = hasLesserTeam && wait != null && wait.from().isAfter(now);
             return isPostponed && !paging.lastWords().containsKey(receiver)
-                    ? new LastWord(word.kind(), Severity.WARNING)
+                    ? new LastNotification(word.kind(), Severity.WARNING)
                     : word;
         })));
     }
 
     /** An alert after {@link Rerouting}. A receiver that takes an incident over without a message lacks what has waited for the removed one. */
-    static Life rerouted(Life before, Life after, List<Notification> starts, Recipients recipients) {
-        Map<String, LastWord.Kind> said = new HashMap<>();
+    static StoredAlert rerouted(
+            StoredAlert before, StoredAlert after, List<Notification> starts, Recipients recipients) {
+        Map<String, LastNotification.Kind> said = new HashMap<>();
         starts.forEach(one -> said.put(
                 one.receiver(),
-                DeliveryPlan.callsForAction(one.change()) ? LastWord.Kind.RINGING : LastWord.Kind.TAKEN));
-        Function<String, LastWord> word = receiver -> Objects.requireNonNullElse(
-                LastWord.of(before, receiver),
-                new LastWord(
-                        said.getOrDefault(receiver, LastWord.Kind.LAPSED),
+                DeliveryPlan.callsForAction(one.change())
+                        ? LastNotification.Kind.RINGING
+                        : LastNotification.Kind.TAKEN));
+        Function<String, LastNotification> word = receiver -> Objects.requireNonNullElse(
+                LastNotification.of(before, receiver),
+                new LastNotification(
+                        said.getOrDefault(receiver, LastNotification.Kind.LAPSED),
                         after.alert().severity()));
         return after.with(after.tracking()
                 .paging()
@@ -69,15 +72,15 @@ public final class LastWords {
      *
      * @param postponed the receivers whose notification waits for the end of quiet hours
      */
-    static Map<String, LastWord> after(Notices notices, Set<String> postponed) {
+    static Map<String, LastNotification> after(Notices notices, Set<String> postponed) {
         return notices.life.alert().open()
                 ? byReceiver(notices.heard(), notices.recipients, one -> after(notices, one, postponed.contains(one)))
                 : Map.of();
     }
 
-    private static Map<String, LastWord> byReceiver(
-            Set<String> names, Recipients recipients, Function<String, LastWord> word) {
-        Map<String, LastWord> words = new HashMap<>();
+    private static Map<String, LastNotification> byReceiver(
+            Set<String> names, Recipients recipients, Function<String, LastNotification> word) {
+        Map<String, LastNotification> words = new HashMap<>();
         for (String name : names) {
             if (!recipients.isOnCall(name)) {
                 words.put(name, word.apply(name));
@@ -86,22 +89,22 @@ public final class LastWords {
         return words;
     }
 
-    private static LastWord after(Notices notices, String receiver, boolean isPostponed) {
+    private static LastNotification after(Notices notices, String receiver, boolean isPostponed) {
         Alert alert = notices.life.alert();
-        LastWord before = notices.lastWord(receiver);
+        LastNotification before = notices.lastWord(receiver);
         Notice notice = notices.of(receiver);
         ChangeKind said = notice == null || notice.skipped() != null
                 ? null
                 : notice.news().kind();
         if (alert.acknowledged() || said == ChangeKind.ACKNOWLEDGED) {
-            return new LastWord(LastWord.Kind.TAKEN, alert.severity());
+            return new LastNotification(LastNotification.Kind.TAKEN, alert.severity());
         }
         if (before != null) {
             if (!notices.life.phase().mayNotify() || notice != null && notice.withdraws()) {
                 return before.lapsed();
             }
             if (said == ChangeKind.FELL) {
-                return new LastWord(before.kind(), alert.severity());
+                return new LastNotification(before.kind(), alert.severity());
             }
             if (!notices.isPaged(receiver)
                     || isPostponed && before.rings(alert.severity()) && !stillWaits(notices, receiver)) {
@@ -109,13 +112,13 @@ public final class LastWords {
             }
         }
         // a critical cause that waits for the morning, as its team has only warnings, has woken nobody
-        return new LastWord(
-                LastWord.Kind.RINGING, isPostponed ? notice.audience().severity() : alert.severity());
+        return new LastNotification(
+                LastNotification.Kind.RINGING, isPostponed ? notice.audience().severity() : alert.severity());
     }
 
     /** Whether an earlier page is not due yet, so that the outbox skips it for the new one. */
     private static boolean stillWaits(Notices notices, String receiver) {
-        Paging.Wait wait = notices.paging().waiting().get(receiver);
+        PagingState.Wait wait = notices.paging().waiting().get(receiver);
         return wait != null && !wait.due().isBefore(notices.now);
     }
 }

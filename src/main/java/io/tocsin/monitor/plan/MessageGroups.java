@@ -1,11 +1,11 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Route;
-import io.tocsin.model.WebhookAlert;
+import io.tocsin.sources.WebhookAlert;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -66,11 +66,11 @@ public final class MessageGroups {
         if (one.state() != NotificationState.PENDING || incidentReceivers.contains(one.receiver())) {
             return one;
         }
-        if (one.reason() == Reason.MAINTENANCE_OVER) {
+        if (one.reason() == ChangeReason.MAINTENANCE_OVER) {
             // it shares a message with the alerts that ended meanwhile
             return notBefore(one, UnannouncedEnds.summaryAt(one.createdAt()));
         }
-        if (one.reason() == Reason.RELEASED || updatingReceivers.contains(one.receiver())) {
+        if (one.reason() == ChangeReason.RELEASED || updatingReceivers.contains(one.receiver())) {
             return one;
         }
         if (one.change() == ChangeKind.RESOLVED) {

@@ -1,13 +1,13 @@
 package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.LastWord;
-import io.tocsin.model.Reason;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.plan.Notice.News;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.LastNotification;
+import io.tocsin.tracking.Transition;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -71,13 +71,13 @@ final class NewsWording {
 
     /** A page that is due without a transition says how the alert differs from the last word to its receiver. */
     News ofPage(String receiver, Audience route) {
-        LastWord word = notices.lastWord(receiver);
+        LastNotification word = notices.lastWord(receiver);
         RouteEvent resumed = change.event(own, RouteEvent.Kind.RESUMED);
         if (resumed != null && own.receivers().contains(receiver)) {
             return new News(ChangeKind.ACK_EXPIRED, resumed.detail());
         }
-        boolean hasLapsed = word != null && word.kind() == LastWord.Kind.LAPSED;
-        Reason reason = change.released == null && hasLapsed ? Reason.RELEASED : change.released;
+        boolean hasLapsed = word != null && word.kind() == LastNotification.Kind.LAPSED;
+        ChangeReason reason = change.released == null && hasLapsed ? ChangeReason.RELEASED : change.released;
         if (route.team() != null) {
             return new News(
                             ChangeKind.FIRED,
@@ -107,7 +107,7 @@ final class NewsWording {
         return isForOthers && own.named(delayed).receivers().contains(receiver);
     }
 
-    private News news(ChangeKind kind, Reason reason, String text) {
+    private News news(ChangeKind kind, ChangeReason reason, String text) {
         String detail = text;
         String recovery = notices.life.tracking().recovery().summary(alert, notices.now);
         if (!recovery.isEmpty()) {

@@ -1,10 +1,10 @@
 package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Ack;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.Reason;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Circumstance;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,12 +25,12 @@ record Notice(String receiver, Audience audience, News news, Occasion occasion, 
      * @param ack an acknowledgement that holds for these receivers although the alert does not have it; otherwise null
      * @param circumstances what the detail says, as fields
      */
-    record News(ChangeKind kind, Reason reason, String detail, Ack ack, List<Circumstance> circumstances) {
-        News(ChangeKind kind, Reason reason, String detail, Ack ack) {
+    record News(ChangeKind kind, ChangeReason reason, String detail, Ack ack, List<Circumstance> circumstances) {
+        News(ChangeKind kind, ChangeReason reason, String detail, Ack ack) {
             this(kind, reason, detail, ack, List.of());
         }
 
-        News(ChangeKind kind, Reason reason, String detail) {
+        News(ChangeKind kind, ChangeReason reason, String detail) {
             this(kind, reason, detail, null);
         }
 

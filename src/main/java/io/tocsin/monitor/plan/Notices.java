@@ -1,15 +1,15 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Episode;
-import io.tocsin.model.LastWord;
-import io.tocsin.model.Life;
-import io.tocsin.model.Paging;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Episode;
+import io.tocsin.tracking.LastNotification;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  */
 public final class Notices {
     /** The alert after the changes of the step, with the receivers that knew it before. */
-    final Life life;
+    final StoredAlert life;
 
     /** The names that the rules route it to. */
     final Set<String> routes;
@@ -48,7 +48,7 @@ public final class Notices {
     private final Set<String> heard;
     private final Set<String> pagedOtherwise = new HashSet<>();
     private final Map<String, Instant> reminders;
-    private Paging paging;
+    private PagingState paging;
 
     /**
      * None so far.
@@ -58,7 +58,7 @@ public final class Notices {
      * @param recipients the receivers behind names; any other name is an address that is only displayed
      */
     public Notices(
-            Life life,
+            StoredAlert life,
             AlertChange change,
             Set<String> routes,
             Recipients recipients,
@@ -74,7 +74,7 @@ public final class Notices {
      * @param lastPlanned when the step before this one ended
      */
     public Notices(
-            Life life,
+            StoredAlert life,
             AlertChange change,
             Set<String> routes,
             Set<String> lastRoutes,
@@ -109,7 +109,7 @@ public final class Notices {
         Notice earlier = byReceiver.get(notice.receiver());
         if (earlier == null
                 || notice.occasion() == Occasion.REQUEST && earlier.occasion() != Occasion.REQUEST
-                || notice.asksForAnswer() && earlier.news().reason() == Reason.CONSEQUENCES) {
+                || notice.asksForAnswer() && earlier.news().reason() == ChangeReason.CONSEQUENCES) {
             put(notice);
         }
     }
@@ -164,7 +164,7 @@ public final class Notices {
     void quieten(String receiver) {
         countAsPaged(receiver);
         Notice.News news = new Notice.News(
-                ChangeKind.FIRED, Reason.CONSEQUENCES, life.alert().message());
+                ChangeKind.FIRED, ChangeReason.CONSEQUENCES, life.alert().message());
         byReceiver.computeIfPresent(
                 receiver, (any, notice) -> new Notice(receiver, notice.audience(), news, Occasion.CHANGE));
     }
@@ -185,8 +185,8 @@ public final class Notices {
     }
 
     /** The last word to a receiver before this step; null if it does not know the alert. After a release, no earlier page counts. */
-    LastWord lastWord(String receiver) {
-        LastWord word = LastWord.of(life, receiver);
+    LastNotification lastWord(String receiver) {
+        LastNotification word = LastNotification.of(life, receiver);
         return word == null || change.released == null ? word : word.lapsed();
     }
 
@@ -202,7 +202,7 @@ public final class Notices {
                         && DeliveryPlan.callsForAction(one.news().kind()))
                 .filter(one -> one.audience().team() == null || life.alert().node() == null)
                 .filter(one -> {
-                    boolean isUpdate = one.news().reason() == Reason.CONSEQUENCES
+                    boolean isUpdate = one.news().reason() == ChangeReason.CONSEQUENCES
                             && one.news().kind() != ChangeKind.FIRED;
                     // an open incident keeps its title
                     boolean opens = !life.tracking().heard().contains(one.receiver())
@@ -274,11 +274,11 @@ public final class Notices {
     }
 
     /** Sets on which people the alert counts from now on. */
-    void countOn(Paging others) {
+    void countOn(PagingState others) {
         paging = others;
     }
 
-    Paging paging() {
+    PagingState paging() {
         return paging;
     }
 }

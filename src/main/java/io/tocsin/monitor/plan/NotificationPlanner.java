@@ -1,13 +1,13 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.plan.Notice.News;
 import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -41,7 +41,7 @@ import java.util.function.Predicate;
  */
 public final class NotificationPlanner {
     private final Notices notices;
-    private final Life life;
+    private final StoredAlert life;
     private final AlertChange change;
     private final Recipients recipients;
     private final Audience own;
@@ -57,7 +57,7 @@ public final class NotificationPlanner {
      * @param delayed the names in the alert's rows with a delay; for them the alert fires when they first hear of it
      * @param isLeftToTeams as for {@link DuePages}
      */
-    public NotificationPlanner(Notices notices, Set<String> delayed, Predicate<Life> isLeftToTeams) {
+    public NotificationPlanner(Notices notices, Set<String> delayed, Predicate<StoredAlert> isLeftToTeams) {
         this.notices = notices;
         this.life = notices.life;
         this.change = notices.change;

@@ -1,11 +1,11 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Paging;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,15 +23,15 @@ public final class PagingUpdate {
      * @param notices from which the notifications were made
      * @param planned all its notifications of the step, with their final times
      */
-    public static Life after(Life life, Notices notices, List<Notification> planned) {
+    public static StoredAlert after(StoredAlert life, Notices notices, List<Notification> planned) {
         Recipients recipients = notices.recipients;
         Instant now = notices.now;
-        Paging old = life.tracking().paging();
+        PagingState old = life.tracking().paging();
         if (planned.isEmpty() || !recipients.hasPeople() && !old.hasPeople()) {
             return life;
         }
         Map<String, String> people = new HashMap<>(old.people());
-        Map<String, Paging.Wait> waiting = new HashMap<>(old.waiting());
+        Map<String, PagingState.Wait> waiting = new HashMap<>(old.waiting());
         waiting.values().removeIf(wait -> wait.due().isBefore(now));
         Map<String, Instant> due = new HashMap<>();
         for (Notification one : planned) {
@@ -59,17 +59,17 @@ public final class PagingUpdate {
                 unreachable.forEach(one -> waits(audience, one, due, now).forEach(waiting::putIfAbsent));
             }
         }
-        return life.with(new Paging(people, waiting, old.reported(), passedOver, old.lastWords()));
+        return life.with(new PagingState(people, waiting, old.reported(), passedOver, old.lastWords()));
     }
 
     /** By receiver, those of a person's notifications that are due later. */
-    private static Map<String, Paging.Wait> waits(
+    private static Map<String, PagingState.Wait> waits(
             Audience audience, String person, Map<String, Instant> due, Instant now) {
-        Map<String, Paging.Wait> waits = new HashMap<>();
+        Map<String, PagingState.Wait> waits = new HashMap<>();
         for (String receiver : audience.named(person).receivers()) {
             Instant at = due.get(receiver);
             if (at != null && at.isAfter(now)) {
-                waits.put(receiver, new Paging.Wait(person, at.minus(audience.delay(receiver)), at));
+                waits.put(receiver, new PagingState.Wait(person, at.minus(audience.delay(receiver)), at));
             }
         }
         return waits;

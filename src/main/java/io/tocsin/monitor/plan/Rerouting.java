@@ -2,14 +2,14 @@ package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.LastWord;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Tracking;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.LastNotification;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +33,7 @@ import java.util.TreeSet;
  * also if a receiver is configured again. {@code DeliveryPlan.leavesReceiver} tells such an end from that of an alert.
  */
 public final class Rerouting {
-    private final Life life;
+    private final StoredAlert life;
     private final Recipients recipients;
     private final Instant now;
 
@@ -52,7 +52,11 @@ public final class Rerouting {
      * @param removed by name
      */
     public Rerouting(
-            Life life, Set<String> routes, Recipients recipients, Map<String, RemovedReceiver> removed, Instant now) {
+            StoredAlert life,
+            Set<String> routes,
+            Recipients recipients,
+            Map<String, RemovedReceiver> removed,
+            Instant now) {
         this.life = life;
         this.recipients = recipients;
         this.now = now;
@@ -81,7 +85,8 @@ public final class Rerouting {
 
     /** A trigger would wake nobody at an incident that is acknowledged, so its new name learns of that first. A page that is due follows. */
     private void continueTakenIncident(String name, RemovedReceiver removed) {
-        boolean isTaken = LastWord.of(life, name).isTaken() && !life.alert().acknowledged();
+        boolean isTaken =
+                LastNotification.of(life, name).isTaken() && !life.alert().acknowledged();
         if (isTaken && !removed.sameIncidents().isEmpty() && Collections.disjoint(removed.sameIncidents(), heard)) {
             String receiver = Collections.min(removed.sameIncidents());
             heard.add(receiver);
@@ -188,7 +193,7 @@ public final class Rerouting {
     }
 
     /** The alert after both changes, with the receivers that know it from now on. */
-    public Life after(Life arriving) {
+    public StoredAlert after(StoredAlert arriving) {
         return LastWords.rerouted(life, knownTo(arriving, heard), starts, recipients);
     }
 
@@ -196,10 +201,10 @@ public final class Rerouting {
         return Addressing.atOnce(alert, new Notice(receiver, new Notice.News(change, detail)), first, now);
     }
 
-    private Life knownTo(Life alert, Set<String> receivers) {
-        Tracking old = alert.tracking();
+    private StoredAlert knownTo(StoredAlert alert, Set<String> receivers) {
+        LifecycleState old = alert.tracking();
         Set<String> passedOver = new HashSet<>(old.passedOver());
         passedOver.removeAll(receivers);
-        return new Life(alert.alert(), old.withReceivers(receivers, passedOver, reminders), alert.because());
+        return new StoredAlert(alert.alert(), old.withReceivers(receivers, passedOver, reminders), alert.because());
     }
 }

@@ -2,18 +2,18 @@ package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertPhase;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Circumstance;
 import io.tocsin.model.Incident;
-import io.tocsin.model.LastWord;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.WayKind;
 import io.tocsin.monitor.plan.Notice.News;
 import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.LastNotification;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -134,7 +134,7 @@ final class ResponseNotices {
     }
 
     private boolean wasPagedUntilNow(String receiver, Audience route) {
-        return notices.lastWord(receiver).kind() == LastWord.Kind.RINGING
+        return notices.lastWord(receiver).kind() == LastNotification.Kind.RINGING
                 && recipients.isPersonal(receiver)
                 && !recipients.belongsTo(receiver, alert.suppression().by())
                 // by the morning the silence may be over
@@ -200,7 +200,7 @@ final class ResponseNotices {
         boolean isNews = team.team().ack() != null
                 || change.transitions.stream().anyMatch(one -> one.has(Circumstance.Kind.SILENCED));
         for (String receiver : leastDisturbing(route)) {
-            LastWord word = notices.lastWord(receiver);
+            LastNotification word = notices.lastWord(receiver);
             boolean isIncident = incidents.contains(receiver);
             if (word == null || !isIncident && (isNews || !word.isTaken())) {
                 News news = silenced(isIncident);
@@ -216,7 +216,8 @@ final class ResponseNotices {
     private Set<String> leastDisturbing(Audience route) {
         Map<String, String> byPerson = new HashMap<>();
         route.receivers().stream()
-                .filter(one -> WayKind.of(one).orElse(null) != WayKind.CALL && !incidents.contains(one))
+                .filter(one ->
+                        ContactMethodKind.of(one).orElse(null) != ContactMethodKind.CALL && !incidents.contains(one))
                 .sorted(Comparator.comparing(route::delay))
                 .forEach(one -> byPerson.putIfAbsent(recipients.personOf(one).orElse(one), one));
         Set<String> receivers = new TreeSet<>(byPerson.values());

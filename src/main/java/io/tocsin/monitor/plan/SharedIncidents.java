@@ -1,18 +1,17 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertPhase;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Route;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Suppression;
-import io.tocsin.model.WebhookAlert;
+import io.tocsin.sources.WebhookAlert;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -34,7 +33,7 @@ import java.util.stream.Collectors;
 public final class SharedIncidents {
     private static final int NAMED = 10;
 
-    private final Function<String, Life> open;
+    private final Function<String, StoredAlert> open;
     private final Set<String> incidentReceivers;
 
     /** The latest incident that others can join, by alert type and the receivers that have it. */
@@ -68,7 +67,7 @@ public final class SharedIncidents {
         /** The id of the cause that has given it back; null if none has. The alert that has it again acknowledges it. */
         private String returnedBy;
 
-        void put(Life life) {
+        void put(StoredAlert life) {
             Alert alert = life.alert();
             Set<String> answered = life.tracking().affected().stream()
                     .filter(AffectedTeam::hasOwnAck)
@@ -104,10 +103,11 @@ public final class SharedIncidents {
      * @param open an open alert by its id; null if there is none
      * @param incidentReceivers the names of the receivers that keep incidents
      */
-    public SharedIncidents(Function<String, Life> open, Set<String> incidentReceivers, Collection<Life> restored) {
+    public SharedIncidents(
+            Function<String, StoredAlert> open, Set<String> incidentReceivers, Collection<StoredAlert> restored) {
         this.open = open;
         this.incidentReceivers = incidentReceivers;
-        for (Life life : restored) {
+        for (StoredAlert life : restored) {
             String incident = life.alert().incidentId();
             if (incident != null && !incident.equals(life.alert().id())) {
                 members.computeIfAbsent(incident, any -> new Members()).joined = true;
@@ -124,7 +124,7 @@ public final class SharedIncidents {
      * @param before the alert until now; null if it is new
      * @param after the alert from now on; null if it is over
      */
-    public void changed(Life before, Life after) {
+    public void changed(StoredAlert before, StoredAlert after) {
         Members group = before == null ? null : members.get(before.alert().incidentId());
         if (group == null || !group.byId.containsKey(before.alert().id())) {
             return;
@@ -141,7 +141,7 @@ public final class SharedIncidents {
      *
      * @param grouped its routes that group
      */
-    public Life join(Life life, Set<Route> grouped, Instant now) {
+    public StoredAlert join(StoredAlert life, Set<Route> grouped, Instant now) {
         Alert alert = life.alert();
         List<Route> routes = grouped.stream()
                 .filter(route -> incidentReceivers.contains(route.receiver()))
@@ -181,20 +181,20 @@ public final class SharedIncidents {
     }
 
     /** Notes that another alert is about to join the incident of an open one; {@link #plan} has to follow for that other one. */
-    public void share(Life first) {
+    public void share(StoredAlert first) {
         Members group = members.computeIfAbsent(first.alert().incidentId(), any -> new Members());
         group.joined = true;
         group.put(first);
     }
 
     /** Notes that an alert has got its incident back from a cause, whose end must then leave that incident alone. */
-    public void returned(Life first, String causeId) {
+    public void returned(StoredAlert first, String causeId) {
         share(first);
         members.get(first.alert().incidentId()).returnedBy = causeId;
     }
 
     /** The same alert, which says that its incident is that of others too, if they have joined it. */
-    public Life shared(Life life) {
+    public StoredAlert shared(StoredAlert life) {
         Alert alert = life.alert();
         Members group = alert.incident() == null ? members.get(alert.id()) : null;
         return group != null && group.joined ? life.with(alert.in(Incident.of(alert))) : life;
@@ -208,7 +208,7 @@ public final class SharedIncidents {
     }
 
     /** The notifications of one alert in a step, as its incident requires. */
-    public List<Notification> plan(Life life, List<Notification> notifications) {
+    public List<Notification> plan(StoredAlert life, List<Notification> notifications) {
         Alert alert = life.alert();
         Members group = members.get(alert.incidentId());
         if (group == null) {
@@ -246,7 +246,7 @@ public final class SharedIncidents {
                 one.alertId(), heard.and(member -> member.pages && !member.answered.contains(one.receiver())));
         if (one.change() == ChangeKind.ACKNOWLEDGED) {
             // one silence for 300 alerts of an incident is one request, so that other pages do not wait behind it
-            boolean done = paging == 0 && Suppression.isSilenceNotice(one) && !group.silencedAt.add(one.receiver());
+            boolean done = paging == 0 && one.isSilenceNotice() && !group.silencedAt.add(one.receiver());
             return done
                     ? one.planned(NotificationState.SKIPPED, "the incident is acknowledged already", one.detail(), null)
                     : unlessOpenFor(paging, one);

@@ -1,14 +1,14 @@
 package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.Life;
-import io.tocsin.model.Paging;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.plan.Notice.News;
 import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.PagingState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,7 +37,7 @@ import java.util.TreeSet;
  */
 public final class StandIns {
     private final Notices notices;
-    private final Life life;
+    private final StoredAlert life;
     private final Alert alert;
     private final List<Audience> audiences;
     private final Recipients recipients;
@@ -45,7 +45,7 @@ public final class StandIns {
     private final Instant now;
 
     private final Map<String, String> people;
-    private final Map<String, Paging.Wait> waiting = new TreeMap<>();
+    private final Map<String, PagingState.Wait> waiting = new TreeMap<>();
 
     /** The receivers that the alert is addressed to now. */
     private final Set<String> addressed = new HashSet<>();
@@ -89,7 +89,7 @@ public final class StandIns {
     }
 
     /** Whether an alert can need stand-ins at all; most do not, and this costs little to find out. */
-    public static boolean concern(Life life, Recipients recipients) {
+    public static boolean concern(StoredAlert life, Recipients recipients) {
         return recipients.hasFailures() || life.tracking().paging().hasPeople();
     }
 
@@ -131,7 +131,7 @@ public final class StandIns {
 
     /** Somebody who was passed over has a stand-in already, so what waits beyond the shift goes to nobody else. */
     private void withdrawFromPassedOver() {
-        Paging paging = life.tracking().paging();
+        PagingState paging = life.tracking().paging();
         paging.passedOver().stream()
                 .filter(person -> !paging.people().containsValue(person))
                 .forEach(person -> withdraw(person, "somebody else was notified in place of " + person));
@@ -140,8 +140,8 @@ public final class StandIns {
     /** Withdraws what waits for a person and is no longer addressed; returns when the first of it was due, or null if there is none. */
     private Instant withdraw(String person, String why) {
         Instant first = null;
-        for (Map.Entry<String, Paging.Wait> one : waiting.entrySet()) {
-            Paging.Wait wait = one.getValue();
+        for (Map.Entry<String, PagingState.Wait> one : waiting.entrySet()) {
+            PagingState.Wait wait = one.getValue();
             if (wait.person().equals(person) && !addressed.contains(one.getKey())) {
                 withdrawn.put(one.getKey(), why);
                 first = first == null || wait.due().isBefore(first) ? wait.due() : first;
@@ -236,8 +236,8 @@ public final class StandIns {
     }
 
     /** What shared receivers have not been told yet of people who cannot be reached. */
-    private Map<Paging.Report, Notice> reports() {
-        Map<Paging.Report, Notice> reports = new LinkedHashMap<>();
+    private Map<PagingState.Report, Notice> reports() {
+        Map<PagingState.Report, Notice> reports = new LinkedHashMap<>();
         for (Audience audience : audiences) {
             if (!recipients.hasFailures() || life.tracking().isNormal()) {
                 continue;
@@ -253,7 +253,7 @@ public final class StandIns {
                 for (String person : missed(audience, name)) {
                     News why = reason(person, present);
                     shared.forEach(receiver -> reports.putIfAbsent(
-                            new Paging.Report(receiver, person), replacement(receiver, audience, why)));
+                            new PagingState.Report(receiver, person), replacement(receiver, audience, why)));
                 }
             }
         }
@@ -292,8 +292,8 @@ public final class StandIns {
 
     /** Adds its notices. */
     public void plan() {
-        Paging old = notices.paging();
-        Map<Paging.Report, Notice> reports = reports();
+        PagingState old = notices.paging();
+        Map<PagingState.Report, Notice> reports = reports();
         additions.values().forEach(notices::addPage);
         for (Notice report : reports.values()) {
             if (notices.asksForAnswer(report.receiver())) {
@@ -307,8 +307,8 @@ public final class StandIns {
                 notices.add(replacement(receiver, notices.audiences.own(), new News(ChangeKind.RESOLVED, why))
                         .skipped(why)));
         notices.stopReminders(withdrawn::containsKey);
-        Set<Paging.Report> reported = new HashSet<>(old.reported());
+        Set<PagingState.Report> reported = new HashSet<>(old.reported());
         reported.addAll(reports.keySet());
-        notices.countOn(new Paging(people, old.waiting(), reported, old.passedOver(), old.lastWords()));
+        notices.countOn(new PagingState(people, old.waiting(), reported, old.passedOver(), old.lastWords()));
     }
 }

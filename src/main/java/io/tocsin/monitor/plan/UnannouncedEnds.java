@@ -1,11 +1,11 @@
 package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.plan.Notice.News;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -31,8 +31,8 @@ public final class UnannouncedEnds {
                 .map(receiver -> {
                     String detail = Suppression.DURING + ended.suppression().id() + ": "
                             + ended.resolution().because();
-                    Notice report =
-                            new Notice(receiver, new News(ChangeKind.RESOLVED, Reason.DURING_MAINTENANCE, detail));
+                    Notice report = new Notice(
+                            receiver, new News(ChangeKind.RESOLVED, ChangeReason.DURING_MAINTENANCE, detail));
                     return Addressing.atOnce(ended, report, true, summaryAt(over));
                 })
                 .toList();

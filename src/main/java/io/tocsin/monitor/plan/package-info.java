@@ -1,6 +1,7 @@
 /**
- * Decides who is notified of each change of an alert, and when. {@code notifications.NotificationPipeline} lists the order in which these
- * classes run. This package has no SQL, threads or clock, and may import only {@code model}, {@code oncall} and {@code store.outbox}.
+ * Decides who is notified of each change of an alert, and when. {@code notifications.NotificationPipeline} lists the
+ * order in which these classes run. This package has no SQL, threads or clock, and may import only {@code model},
+ * {@code tracking}, {@code sources}, {@code display}, {@code recipients}, {@code oncall} and {@code store.outbox}.
  *
  * <h2>Where things are</h2>
  *

@@ -1,10 +1,10 @@
 package io.tocsin.monitor.port;
 
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.PageAlert;
-import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Text;
 import io.tocsin.silence.AccountScope;
+import io.tocsin.tracking.RecoveryLog;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

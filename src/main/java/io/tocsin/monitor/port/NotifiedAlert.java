@@ -3,14 +3,14 @@ package io.tocsin.monitor.port;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Headline;
-import io.tocsin.model.Life;
 import io.tocsin.model.PageAlert;
-import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.model.WebhookAlert;
 import io.tocsin.platform.json.JavaName;
 import io.tocsin.platform.json.Required;
+import io.tocsin.sources.WebhookAlert;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -48,9 +48,10 @@ public record NotifiedAlert(
      * @param groupBy as {@link io.tocsin.model.Route#group}
      * @param groupWait as {@link io.tocsin.model.Route#grouping}
      */
-    public static NotifiedAlert of(Life life, String receiver, String namedAs, String groupBy, Duration groupWait) {
+    public static NotifiedAlert of(
+            StoredAlert life, String receiver, String namedAs, String groupBy, Duration groupWait) {
         Alert alert = life.alert();
-        Schedule.Rise rise = life.tracking().schedule().rise();
+        EscalationSchedule.Rise rise = life.tracking().schedule().rise();
         boolean forTeam = !alert.teamAcks().given().isEmpty()
                 && life.tracking().paging().relieved().contains(receiver);
         return new NotifiedAlert(

@@ -1,7 +1,6 @@
 package io.tocsin.monitor.port;
 
-import io.tocsin.bus.SilenceJson;
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

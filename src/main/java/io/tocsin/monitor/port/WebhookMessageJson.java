@@ -1,9 +1,9 @@
 package io.tocsin.monitor.port;
 
 import io.tocsin.model.Severity;
-import io.tocsin.model.WebhookMessage;
-import io.tocsin.model.WebhookMessage.Content;
-import io.tocsin.model.WebhookMessage.Kind;
+import io.tocsin.sources.WebhookMessage;
+import io.tocsin.sources.WebhookMessage.Content;
+import io.tocsin.sources.WebhookMessage.Kind;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.tocsin.monitor.query;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.silence.MatcherSet;
 import io.tocsin.silence.MatcherSet.Coverage;
+import io.tocsin.sources.SeenSource;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;

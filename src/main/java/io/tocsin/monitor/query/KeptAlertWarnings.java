@@ -1,15 +1,15 @@
 package io.tocsin.monitor.query;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.KeepingText;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Because;
 import io.tocsin.model.FactScope;
-import io.tocsin.model.Life;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -34,8 +34,8 @@ public final class KeptAlertWarnings {
         }
         List<RuleProblem> warnings = new ArrayList<>();
         for (ClusterMonitor monitor : unreported.isEmpty() ? List.<ClusterMonitor>of() : monitors) {
-            for (Life life : monitor.registry().openLives()) {
-                for (Because reason : life.because()) {
+            for (StoredAlert life : monitor.registry().openLives()) {
+                for (StoredFinding reason : life.because()) {
                     String name = reason.rule().name();
                     if (unreported.containsKey(name)) {
                         Stream.concat(

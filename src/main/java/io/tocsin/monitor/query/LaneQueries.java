@@ -2,24 +2,24 @@ package io.tocsin.monitor.query;
 
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.TelemetryJson;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ClusterHealth;
-import io.tocsin.model.Episode;
 import io.tocsin.model.Head;
-import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Origin;
 import io.tocsin.model.Reading;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.tracking.Episode;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -86,7 +86,7 @@ public final class LaneQueries {
     private static JsonArray teamChoices(Collection<ClusterMonitor> monitors, String name) {
         JsonArray causes = new JsonArray();
         for (ClusterMonitor monitor : monitors) {
-            for (Life life : monitor.registry().openLives()) {
+            for (StoredAlert life : monitor.registry().openLives()) {
                 List<String> teams = monitor.teamChoices(life, name);
                 if (!teams.isEmpty()) {
                     causes.add(JsonObject.of("alert_id", life.alert().id(), "teams", new JsonArray(teams)));
@@ -119,7 +119,7 @@ public final class LaneQueries {
     private static JsonArray ofIncident(Collection<ClusterMonitor> monitors, String incident) {
         JsonArray found = new JsonArray();
         for (ClusterMonitor monitor : monitors) {
-            for (Life life : monitor.registry().openLives()) {
+            for (StoredAlert life : monitor.registry().openLives()) {
                 Alert alert = life.alert();
                 if (life.link().follows() && life.link().sharesIncident() && incident.equals(alert.incidentId())) {
                     // the incident may not have named it, so the response to its leader decides
@@ -145,7 +145,7 @@ public final class LaneQueries {
     }
 
     /** Whether an incident is that of an earlier alert of the same episode. As a rule it has the id of that alert. */
-    private static boolean followsIncident(Life life, String incident) {
+    private static boolean followsIncident(StoredAlert life, String incident) {
         Episode episode = life.tracking().episode();
         return episode != null
                 && !episode.firstId().equals(life.alert().id())
@@ -153,7 +153,7 @@ public final class LaneQueries {
     }
 
     /** A response to the first alert of an episode goes to its latest one, however long ago it was given. */
-    private static JsonObject earlier(Life latest) {
+    private static JsonObject earlier(StoredAlert latest) {
         return new JsonObject()
                 .put("id", latest.tracking().episode().firstId())
                 .put("earlier", true)

@@ -2,12 +2,12 @@ package io.tocsin.monitor.query;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Route;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.port.NotifiedAlert;
 import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -27,7 +27,7 @@ final class NotifiedAlerts {
     private NotifiedAlerts() {}
 
     /** @param namedAs as in {@link NotifiedAlert} */
-    private record Found(ClusterMonitor monitor, Life life, String namedAs) {}
+    private record Found(ClusterMonitor monitor, StoredAlert life, String namedAs) {}
 
     static JsonArray of(Collection<ClusterMonitor> monitors, JsonObject query) {
         String receiver = query.getString("receiver");
@@ -35,7 +35,7 @@ final class NotifiedAlerts {
         Set<String> types = new HashSet<>(texts(query.getJsonArray("alert_types")));
         List<Found> found = new ArrayList<>();
         for (ClusterMonitor monitor : monitors) {
-            for (Life life : monitor.registry().openLives()) {
+            for (StoredAlert life : monitor.registry().openLives()) {
                 if (life.alert().state() == AlertState.PENDING) {
                     continue;
                 }

@@ -6,11 +6,11 @@ import io.tocsin.evaluate.declared.ConcludedFact;
 import io.tocsin.evaluate.why.ValueText;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Statistics;
 import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -97,9 +97,9 @@ final class PresentFigures {
      * if the alert is not open.
      */
     static JsonArray facts(ClusterMonitor monitor, String alertId) {
-        Life life = monitor.registry().life(alertId);
+        StoredAlert life = monitor.registry().life(alertId);
         JsonArray reasons = new JsonArray();
-        for (Because because : life == null ? List.<Because>of() : life.because()) {
+        for (StoredFinding because : life == null ? List.<StoredFinding>of() : life.because()) {
             JsonArray facts = new JsonArray();
             because.facts().forEach(fact -> facts.add(AlertJson.fact(newest(monitor, fact))));
             reasons.add(new JsonObject()
@@ -112,7 +112,7 @@ final class PresentFigures {
     }
 
     /** The declared facts under a reason, each with the rules that conclude it. They are not stored, so only the owner knows them. */
-    private static JsonArray concluded(SessionView session, Life life, Because because) {
+    private static JsonArray concluded(SessionView session, StoredAlert life, StoredFinding because) {
         JsonArray all = new JsonArray();
         session.conclusions().declaredUnder(life.alert().key(), because.rule().name()).stream()
                 .limit(MAX_CONCLUDED)
@@ -138,7 +138,7 @@ final class PresentFigures {
     }
 
     private static void add(ClusterMonitor monitor, String id, List<Alert> alerts) {
-        Life life = monitor.registry().life(id);
+        StoredAlert life = monitor.registry().life(id);
         if (life != null) {
             alerts.add(life.alert());
         }

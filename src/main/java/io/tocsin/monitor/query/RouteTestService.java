@@ -2,7 +2,7 @@ package io.tocsin.monitor.query;
 
 import io.tocsin.bus.Failure;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.model.LabelMapping;
+import io.tocsin.labels.LabelMapping;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.simulate.AssumedAlert;

@@ -1,9 +1,9 @@
 package io.tocsin.monitor.query;
 
 import io.tocsin.bus.AlertJson;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.simulate.RouteSetting;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -30,7 +30,7 @@ final class RoutingReasons {
      * names.
      */
     static JsonArray of(ClusterMonitor monitor, String alertId) {
-        Life life = monitor.registry().life(alertId);
+        StoredAlert life = monitor.registry().life(alertId);
         if (life == null) {
             return new JsonArray();
         }
@@ -72,7 +72,7 @@ final class RoutingReasons {
     static JsonArray recipients(Collection<ClusterMonitor> monitors) {
         JsonArray all = new JsonArray();
         for (ClusterMonitor monitor : monitors) {
-            for (Life life : monitor.registry().openLives()) {
+            for (StoredAlert life : monitor.registry().openLives()) {
                 String id = life.alert().id();
                 Set<String> to = new TreeSet<>(life.tracking().heard());
                 to.addAll(life.tracking().escalatedTo());

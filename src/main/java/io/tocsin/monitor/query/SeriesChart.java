@@ -8,10 +8,10 @@ import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceUsage;
-import io.tocsin.model.Standing;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Wire;
 import io.tocsin.monitor.query.ChartLimit.Rank;
+import io.tocsin.tracking.ActiveFinding;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -138,7 +138,7 @@ final class SeriesChart {
         return latest;
     }
 
-    void addLimit(Standing standing) {
+    void addLimit(ActiveFinding standing) {
         String rule = standing.rule().name();
         if (limits.size() < MAX_LIMITS || limits.containsKey(rule)) {
             limits.put(rule, limit(standing));
@@ -159,7 +159,7 @@ final class SeriesChart {
     }
 
     /** The limit of a finding as JSON. */
-    static JsonObject limit(Standing standing) {
+    static JsonObject limit(ActiveFinding standing) {
         String setBy = AppliedExceptions.limitSetBy(standing.finding());
         return (setBy == null ? new JsonObject() : JsonObject.of("set_by", setBy))
                 .put("rule", standing.rule().name())

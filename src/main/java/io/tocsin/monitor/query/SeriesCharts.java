@@ -7,10 +7,10 @@ import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceUsage;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Trend;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.query.ChartLimit.Rank;
+import io.tocsin.tracking.ActiveFinding;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -223,7 +223,7 @@ final class SeriesCharts {
             charts.values().forEach(SeriesChart::clearLimits);
         }
         for (Alert alert : monitor.openAlerts()) {
-            for (Standing standing : monitor.session().findings(alert.key())) {
+            for (ActiveFinding standing : monitor.session().findings(alert.key())) {
                 seriesOf(standing)
                         .forEach(key -> addAlert(key, alert, monitor.session().lookup()));
                 if (standing.finding().limit() != null && standing.finding().value() != null) {
@@ -248,7 +248,7 @@ final class SeriesCharts {
      * The keys of the series that a finding is about: those whose figure is its value, else the only one that its rule matched.
      * The figure of a health check is its duration, which says nothing about why it fails.
      */
-    private static List<String> seriesOf(Standing standing) {
+    private static List<String> seriesOf(ActiveFinding standing) {
         Double value = standing.finding().value();
         Set<String> withValue = new HashSet<>();
         Set<String> matched = new HashSet<>();
@@ -271,7 +271,7 @@ final class SeriesCharts {
     }
 
     /** A rule may match several series; its limit belongs to the one whose figure is the finding's value. */
-    private void addLimit(Standing standing, Object fact) {
+    private void addLimit(ActiveFinding standing, Object fact) {
         if (fact instanceof Reading reading
                 && reading.figure() == standing.finding().value()) {
             SeriesChart chart = charts.get(reading.key());

@@ -1,12 +1,12 @@
 package io.tocsin.monitor.query;
 
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Silence;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.silence.MatcherSet;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,11 +1,11 @@
 package io.tocsin.monitor.query;
 
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Life;
 import io.tocsin.model.Text;
-import io.tocsin.model.Tracking;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.JsonArray;
 import java.util.Collections;
 import java.util.List;
@@ -23,7 +23,7 @@ final class SuppressionReasons {
     /** The entries for an alert, open or not; empty if there are none. */
     static JsonArray of(ClusterMonitor monitor, String alertId) {
         JsonArray suppressed = new JsonArray();
-        Life life = monitor.registry().life(alertId);
+        StoredAlert life = monitor.registry().life(alertId);
 
         List<String> rules = life == null
                 ? List.of()
@@ -49,8 +49,8 @@ final class SuppressionReasons {
     }
 
     /** Whether nobody was notified of the alert, or of its escalation. A name that others stand in for is not missed. */
-    private static void receivers(Life life, Recipients recipients, JsonArray suppressed) {
-        Tracking tracking = life.tracking();
+    private static void receivers(StoredAlert life, Recipients recipients, JsonArray suppressed) {
+        LifecycleState tracking = life.tracking();
         Set<String> heard = tracking.heard();
         if (!tracking.passedOver().isEmpty() && heard.stream().allMatch(LOG::equals)) {
             suppressed.add(WhyNotOutcome.suppressed(

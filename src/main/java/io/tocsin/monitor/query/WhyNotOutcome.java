@@ -14,13 +14,13 @@ import io.tocsin.model.Escalation;
 import io.tocsin.model.Finding;
 import io.tocsin.model.FlapDetection;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
 import io.tocsin.model.Recovery;
 import io.tocsin.model.Route;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
-import io.tocsin.model.Tracking;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ import java.util.regex.Pattern;
  * @param life the open alert that the conclusion is about; null if there is none
  * @param suppressed what prevents a notification, as JSON
  */
-record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonObject> suppressed) {
+record WhyNotOutcome(AlertKey key, JsonObject conclusion, StoredAlert life, List<JsonObject> suppressed) {
     private static final Pattern ALERT_TYPE =
             Pattern.compile("Finding\\s*\\.\\s*of(?:Cluster)?\\s*\\(\\s*\"([^\"]+)\"");
 
@@ -55,7 +55,7 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonOb
             return underExceptions(request, finding, attempt);
         }
         if (attempt.conclusion() instanceof Escalation escalation) {
-            Life life = find(request, escalation.alertId());
+            StoredAlert life = find(request, escalation.alertId());
             return about(life, json(escalation, life));
         }
         if (attempt.conclusion() instanceof Escalation.Step step) {
@@ -73,7 +73,7 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonOb
         }
         if (attempt.conclusion() instanceof Consequence link) {
 
-            Life cause = find(request, link.causeId());
+            StoredAlert cause = find(request, link.causeId());
             JsonObject conclusion = new JsonObject()
                     .put("kind", "consequence")
                     .put("cause", cause == null ? link.causeId() : Incident.name(cause.alert()));
@@ -120,13 +120,13 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonOb
         return changes == null || sentence.contains(changes) ? sentence : sentence + "; " + changes;
     }
 
-    private static WhyNotOutcome about(Life life, JsonObject conclusion) {
+    private static WhyNotOutcome about(StoredAlert life, JsonObject conclusion) {
         return new WhyNotOutcome(null, conclusion, life, List.of());
     }
 
     private static WhyNotOutcome of(WhyNotRequest request, Finding finding, boolean holds) {
         AlertKey key = new AlertKey(request.cluster(), finding.alertType(), finding.subject());
-        Life life = request.lives().get(key);
+        StoredAlert life = request.lives().get(key);
         List<JsonObject> suppressed = new ArrayList<>();
         if (holds && life == null && request.muted().contains(key)) {
             suppressed.add(suppressed(
@@ -175,8 +175,8 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonOb
                 + "; the alert fires with the next one that does";
     }
 
-    private static Instant holdsSince(Life life, WhyNotRequest request, Severity severity) {
-        for (Tracking.Hold hold : life.tracking().holds()) {
+    private static Instant holdsSince(StoredAlert life, WhyNotRequest request, Severity severity) {
+        for (LifecycleState.Hold hold : life.tracking().holds()) {
             if (hold.severity() == severity
                     && hold.rule().equals(request.rule().ref().name())) {
                 return hold.since();
@@ -194,7 +194,7 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonOb
     }
 
     /** An open alert that the rule supports, or of the type that it names: the rule may have opened it before. */
-    private static Life findByAlertType(WhyNotRequest request) {
+    private static StoredAlert findByAlertType(WhyNotRequest request) {
         Matcher type = ALERT_TYPE.matcher(request.drl());
         String named = type.find() ? type.group(1) : null;
         String rule = request.rule().ref().name();
@@ -208,7 +208,7 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonOb
                 .orElse(null);
     }
 
-    private static Life find(WhyNotRequest request, String id) {
+    private static StoredAlert find(WhyNotRequest request, String id) {
         return request.lives().values().stream()
                 .filter(life -> life.alert().id().equals(id))
                 .findFirst()
@@ -226,7 +226,7 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonOb
                 .put("quiet_for", Text.duration(finding.quietFor()));
     }
 
-    private static JsonObject json(Escalation escalation, Life life) {
+    private static JsonObject json(Escalation escalation, StoredAlert life) {
         Instant due = life == null ? null : life.alert().levelSince().plus(escalation.after());
         return new JsonObject()
                 .put("kind", "escalation")

@@ -1,18 +1,18 @@
 package io.tocsin.monitor.query;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.ExceptionLookup;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.why.Explanation;
 import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Because;
-import io.tocsin.model.Life;
-import io.tocsin.model.RuleInfo;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.Total;
 import io.tocsin.model.Window;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ record WhyNotRequest(
         Instant at,
         List<Object> facts,
         List<String> nodes,
-        Map<AlertKey, Life> lives,
+        Map<AlertKey, StoredAlert> lives,
         Set<AlertKey> muted,
         String fault,
         Recipients recipients,
@@ -111,7 +111,7 @@ record WhyNotRequest(
         if (fact instanceof Window window) {
             return String.join(" ", window.key(), window.metric(), window.over(), window.where());
         }
-        String series = Because.series(fact);
+        String series = FactScope.seriesOf(fact);
         return series != null
                 ? series
                 : fact instanceof Alert alert ? alert.key().toString() : fact.toString();

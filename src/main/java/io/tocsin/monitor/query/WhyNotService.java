@@ -2,10 +2,10 @@ package io.tocsin.monitor.query;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Failure;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleFinder;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.why.WhyNot;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Text;
 import io.tocsin.model.Total;
 import io.tocsin.monitor.ClusterMonitor;

@@ -9,11 +9,11 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Metric;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Total;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.query.ChartLimit.Rank;
+import io.tocsin.tracking.ActiveFinding;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
@@ -113,7 +113,7 @@ final class WindowCharts {
     }
 
     /** The limit goes to the chart whose figure is the value of the finding; if there is none, that value gets a chart. */
-    private void add(Alert alert, Standing standing, RuleSet rules, long sample) {
+    private void add(Alert alert, ActiveFinding standing, RuleSet rules, long sample) {
         Finding finding = standing.finding();
         Map<Key, Statistics> facts = new LinkedHashMap<>();
         for (WindowNeeds needs : rules.windowNeeds(standing.rule().name())) {
@@ -138,7 +138,7 @@ final class WindowCharts {
     }
 
     /** Whether the value of a finding is the age of a timestamp or the time until it, which the chart of the reading does not show. */
-    private static boolean isOfTimestamp(Standing standing) {
+    private static boolean isOfTimestamp(ActiveFinding standing) {
         double value = standing.finding().value();
         return standing.facts().stream()
                 .anyMatch(fact -> fact instanceof Metric metric
@@ -150,7 +150,7 @@ final class WindowCharts {
      *
      * @param limiting the finding whose value it shows; null if there is none
      */
-    private boolean show(Alert alert, Key key, Statistics fact, Standing limiting, long sample) {
+    private boolean show(Alert alert, Key key, Statistics fact, ActiveFinding limiting, long sample) {
         OfAlert shown = ofAlerts.getOrDefault(alert.id(), new OfAlert());
         Map<Key, JsonArray> keys = shown.limits;
         String name = fact == null ? limiting.rule().name() : fact.metric();

@@ -2,11 +2,11 @@ package io.tocsin.monitor.readings;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.Finding;
-import io.tocsin.model.Life;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Symptom;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.evidence.InternalFindings;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,12 +37,12 @@ public final class ClockFindings {
      * @param nodes how many nodes there are
      * @param jumps how far Tocsin's own clock has jumped in sum; negative for back
      */
-    static List<Standing> of(String cluster, Map<String, Duration> wrong, int nodes, Duration jumps) {
+    static List<ActiveFinding> of(String cluster, Map<String, Duration> wrong, int nodes, Duration jumps) {
         List<Duration> sorted = wrong.values().stream().sorted().toList();
         Duration median = sorted.isEmpty() ? Duration.ZERO : sorted.get(sorted.size() / 2);
         Map<String, Duration> alike = new TreeMap<>(wrong);
         alike.values().removeIf(one -> one.minus(median).abs().compareTo(SAME) > 0);
-        List<Standing> findings = new ArrayList<>();
+        List<ActiveFinding> findings = new ArrayList<>();
         boolean own = !jumps.isZero()
                 && !alike.isEmpty()
                 && median.minus(jumps).abs().compareTo(SAME) <= 0
@@ -59,7 +59,7 @@ public final class ClockFindings {
         return findings;
     }
 
-    private static Standing one(String cluster, String node, Duration behind) {
+    private static ActiveFinding one(String cluster, String node, Duration behind) {
         String whose = node.isEmpty() ? "a sender without a node" : node;
         Finding finding = node.isEmpty()
                 ? Finding.ofCluster(InternalFindings.CLOCK_NODE, cluster)
@@ -71,7 +71,7 @@ public final class ClockFindings {
     }
 
     /** {@code jumps} is null unless Tocsin's own clock is known to be the wrong one. */
-    private static Standing several(String cluster, List<String> nodes, Duration behind, Duration jumps) {
+    private static ActiveFinding several(String cluster, List<String> nodes, Duration behind, Duration jumps) {
         String names = Text.cut(String.join(", ", nodes), 200);
         String message = jumps == null
                 ? "the clocks of " + nodes.size() + " nodes are " + text(behind)
@@ -90,8 +90,8 @@ public final class ClockFindings {
     }
 
     /** The hold spares machines that resume and correct their clocks at once, and lets Tocsin's own clock be corrected. */
-    private static Standing standing(Finding finding, Duration behind) {
-        return new Standing(
+    private static ActiveFinding standing(Finding finding, Duration behind) {
+        return new ActiveFinding(
                 finding.context(OFFSET, behind.toMillis() / 1000.0)
                         .holdFor("45s")
                         .quietFor("15s")
@@ -102,7 +102,7 @@ public final class ClockFindings {
     }
 
     /** How far Tocsin's own clock had jumped according to restored alerts. */
-    public static Duration jumps(List<Life> restored) {
+    public static Duration jumps(List<StoredAlert> restored) {
         return restored.stream()
                 .filter(life -> life.alert().alertType().equals(InternalFindings.CLOCK_SEVERAL))
                 .map(life -> life.alert().symptom().context().get(JUMPS))

@@ -1,18 +1,18 @@
 package io.tocsin.monitor.readings;
 
 import io.tocsin.evaluate.SessionView;
-import io.tocsin.model.CounterRate;
 import io.tocsin.model.Head;
 import io.tocsin.model.LatencyMetric;
-import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceUsage;
-import io.tocsin.model.ScrapeHealth;
-import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Total;
 import io.tocsin.monitor.evidence.AlertEvidence;
+import io.tocsin.sources.CounterRate;
+import io.tocsin.sources.ScrapeHealth;
+import io.tocsin.sources.SeriesEnd;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,7 +35,7 @@ record EndedSeries(SessionView session, NodeResolver nodes) {
             "kube_volumeattachment_info");
 
     /** Their keys in the session. After a restart, some may be known only to the open alerts. */
-    Set<String> keys(SeriesEnd end, Collection<Life> open) {
+    Set<String> keys(SeriesEnd end, Collection<StoredAlert> open) {
         Stream<String> keys =
                 end instanceof SeriesEnd.Named named ? named(named) : unseen((SeriesEnd.Unseen) end, open);
         Set<String> ended = keys.filter(key -> !hasReported(session.lookup().reading(key), end))
@@ -66,7 +66,7 @@ record EndedSeries(SessionView session, NodeResolver nodes) {
     }
 
     /** The totals of restored alerts that had no other series than these. */
-    private List<String> totalsOf(Set<String> ended, Collection<Life> open, String cluster) {
+    private List<String> totalsOf(Set<String> ended, Collection<StoredAlert> open, String cluster) {
         return open.stream()
                 .flatMap(life -> AlertEvidence.facts(life).stream())
                 .filter(Total.class::isInstance)
@@ -96,7 +96,7 @@ record EndedSeries(SessionView session, NodeResolver nodes) {
                 .map(Reading::key);
     }
 
-    private Stream<String> unseen(SeriesEnd.Unseen end, Collection<Life> open) {
+    private Stream<String> unseen(SeriesEnd.Unseen end, Collection<StoredAlert> open) {
         Head target = end.head();
         List<Reading> known = new ArrayList<>();
         if (target.node() != null) {

@@ -1,11 +1,11 @@
 package io.tocsin.monitor.readings;
 
-import io.tocsin.model.Because;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Total;
 import io.tocsin.model.Window;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ final class KnownReadings {
 
     private KnownReadings() {}
 
-    static Stream<Reading> of(Because because, String cluster) {
+    static Stream<Reading> of(StoredFinding because, String cluster) {
         List<String> counted =
                 because.counted() == null ? List.of() : because.counted().readings();
         return Stream.concat(

@@ -6,13 +6,13 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
-import io.tocsin.model.Life;
 import io.tocsin.model.Loopback;
 import io.tocsin.model.Reading;
-import io.tocsin.model.Standing;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.evidence.InternalFindings;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -219,7 +219,7 @@ public final class NodeResolver {
     }
 
     /** Continues with a restored alert: one about a name in doubt, or one whose other name led to its node. */
-    public void restore(Life life) {
+    public void restore(StoredAlert life) {
         Alert alert = life.alert();
         for (Object fact : AlertEvidence.facts(life)) {
             if (fact instanceof Reading reading && reading.labels().containsKey(REPORTED_AS)) {
@@ -282,7 +282,7 @@ public final class NodeResolver {
     }
 
     /** The findings about names in doubt; null if they are the same as at the last call. */
-    List<Standing> drainDoubts() {
+    List<ActiveFinding> drainDoubts() {
         if (!changed) {
             return null;
         }

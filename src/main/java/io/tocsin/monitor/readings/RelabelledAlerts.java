@@ -4,14 +4,14 @@ import io.tocsin.evaluate.LabelChange;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Because;
-import io.tocsin.model.Cause;
-import io.tocsin.model.CountedSeries;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.settle.AlertSuppressor;
+import io.tocsin.tracking.CountedSeries;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,23 +28,23 @@ public record RelabelledAlerts(
         RuleSession session, AlertRegistry alerts, AlertSuppressor suppressor, Duration defaultTtl) {
     /** Call it only when the rules have settled. They have to settle again afterwards. */
     void follow(LabelChange change, Instant now) {
-        List<Life> lives = new ArrayList<>(alerts.openLives());
+        List<StoredAlert> lives = new ArrayList<>(alerts.openLives());
         lives.addAll(alerts.mutedLives());
         lives.removeIf(life -> relabelled(life.because(), change).equals(life.because()));
-        lives.sort(Life.OLDEST_FIRST);
+        lives.sort(StoredAlert.OLDEST_FIRST);
         session.relabelledSeries()
                 .apply(
                         change,
                         lives.stream()
                                 .flatMap(life -> AlertEvidence.facts(life).stream())
                                 .toList());
-        for (Life life : lives) {
+        for (StoredAlert life : lives) {
             Alert alert = relabelled(life, change);
             if (alert.key().equals(life.alert().key()) || alerts.mutedOrOpen(alert.key()) == null) {
-                Life moved = new Life(alert, life.tracking(), relabelled(life.because(), change));
+                StoredAlert moved = new StoredAlert(alert, life.tracking(), relabelled(life.because(), change));
                 alerts.continueAs(life, moved, now);
                 if (alert.open()) {
-                    suppressor.nodesChanged(moved, Cause.READING, now);
+                    suppressor.nodesChanged(moved, TransitionCause.READING, now);
                 }
             }
         }
@@ -54,7 +54,7 @@ public record RelabelledAlerts(
     }
 
     /** An alert that is about one of the series gets its subject and labels. One about the node, or about a total, keeps its own. */
-    private static Alert relabelled(Life life, LabelChange change) {
+    private static Alert relabelled(StoredAlert life, LabelChange change) {
         Alert alert = life.alert();
         for (Object fact : AlertEvidence.facts(life)) {
             Reading before = LabelChange.seriesOf(fact);
@@ -79,7 +79,7 @@ public record RelabelledAlerts(
         return alert.labelled(labels, alert.nodeLabels());
     }
 
-    private static List<Because> relabelled(List<Because> reasons, LabelChange change) {
+    private static List<StoredFinding> relabelled(List<StoredFinding> reasons, LabelChange change) {
         return reasons.stream()
                 .map(one -> one.lost(
                                 one.lostAt(),

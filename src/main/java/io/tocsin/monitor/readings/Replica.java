@@ -3,7 +3,7 @@ package io.tocsin.monitor.readings;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
-import io.tocsin.model.ServiceInstance;
+import io.tocsin.sources.ServiceInstance;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

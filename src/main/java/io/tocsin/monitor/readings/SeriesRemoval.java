@@ -4,16 +4,12 @@ import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Cause;
 import io.tocsin.model.LatencyMetric;
-import io.tocsin.model.Life;
 import io.tocsin.model.Percentile;
 import io.tocsin.model.Reading;
-import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
-import io.tocsin.model.WebhookAlert;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.registry.AlertRegistry;
@@ -21,6 +17,10 @@ import io.tocsin.monitor.registry.RecentChanges;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.monitor.responses.CommandResult;
 import io.tocsin.monitor.settle.SettleLoop;
+import io.tocsin.sources.SeriesEnd;
+import io.tocsin.sources.WebhookAlert;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -103,11 +103,11 @@ public final class SeriesRemoval {
         }
         String reason = "node " + node + " is gone, reported by " + by + (because == null ? "" : ": " + because);
         session.view().sources().retirePartners(node);
-        return CommandResult.forgotten(settings.cluster(), node, forget(node, Cause.COMMAND, reason, by));
+        return CommandResult.forgotten(settings.cluster(), node, forget(node, TransitionCause.COMMAND, reason, by));
     }
 
     /** Removes a node, and returns the alerts that end with it. */
-    public List<Alert> forget(String node, Cause cause, String because, String by) {
+    public List<Alert> forget(String node, TransitionCause cause, String because, String by) {
         session.removal().forget(node);
         nodeResolver.forget(node);
         evidence.endRecoveryOff(node);
@@ -123,7 +123,7 @@ public final class SeriesRemoval {
     }
 
     /** The alert of a webhook only names its node, and may well say that the node is gone. */
-    private static boolean endsWith(String node, Life life) {
+    private static boolean endsWith(String node, StoredAlert life) {
         return node.equals(life.alert().node()) && !WebhookAlert.is(life.alert());
     }
 
@@ -173,7 +173,7 @@ public final class SeriesRemoval {
             String node = nodeResolver.nodeOf(gone.node());
             alerts.end(
                     life -> evidence.waitsInVain(life, node),
-                    new Signal.Gone(Cause.READING, because, null),
+                    new Signal.Gone(TransitionCause.READING, because, null),
                     time.get());
             input.settleReadings();
         }

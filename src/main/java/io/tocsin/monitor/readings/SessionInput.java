@@ -3,14 +3,14 @@ package io.tocsin.monitor.readings;
 import io.tocsin.evaluate.PutResult;
 import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.RuleSession;
-import io.tocsin.model.Because;
-import io.tocsin.model.Cause;
-import io.tocsin.model.Life;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.Reading;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.settle.SettleLoop;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -53,19 +53,19 @@ public final class SessionInput {
 
     /** Has the alerts follow the readings that were taken or forgotten. */
     void settleReadings() {
-        settleLoop.settle(Cause.READING, time.get());
+        settleLoop.settle(TransitionCause.READING, time.get());
         session.removal().endForgetting();
     }
 
     /** Ends the alerts whose series have all been forgotten. */
     void endForgotten(String because) {
-        alerts.end(this::isOnlyOnForgotten, new Signal.Gone(Cause.READING, because, null), time.get());
+        alerts.end(this::isOnlyOnForgotten, new Signal.Gone(TransitionCause.READING, because, null), time.get());
         settleReadings();
     }
 
-    private boolean isOnlyOnForgotten(Life life) {
+    private boolean isOnlyOnForgotten(StoredAlert life) {
         List<String> series = AlertEvidence.facts(life).stream()
-                .map(Because::series)
+                .map(FactScope::seriesOf)
                 .filter(Objects::nonNull)
                 .toList();
         return !series.isEmpty() && series.stream().allMatch(session.view().lookup()::forgotten);

@@ -4,10 +4,10 @@ import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.VaryingLabel;
 import io.tocsin.evaluate.tables.SpellingCheck.Misspelling;
 import io.tocsin.model.Reading;
-import io.tocsin.model.Standing;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.evidence.InternalFindings;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.tracking.ActiveFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -82,7 +82,7 @@ public final class TelemetryFindings {
         reportLabels(
                 InternalFindings.DEPENDS_ON_LABEL,
                 session.view().sources().dependencies().drainMistakes(time.get()));
-        List<Standing> doubts = nodeResolver.drainDoubts();
+        List<ActiveFinding> doubts = nodeResolver.drainDoubts();
         if (doubts != null) {
             evidence.replace(Set.of(InternalFindings.DOUBTFUL_NODE), doubts);
         }

@@ -1,6 +1,5 @@
 package io.tocsin.monitor.readings;
 
-import io.tocsin.model.Footprint;
 import io.tocsin.model.Head;
 import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Limit;
@@ -8,6 +7,7 @@ import io.tocsin.model.Percentile;
 import io.tocsin.model.Reading;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Timing;
+import io.tocsin.sources.HeapEstimate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ public final class TimingWindows {
             if (operations.size() + surplus >= MAX_OPERATIONS) {
                 return false;
             }
-            surplus += Footprint.excess(timing) / Footprint.SERIES;
+            surplus += HeapEstimate.excess(timing) / HeapEstimate.SERIES;
         }
         Operation operation = operations.computeIfAbsent(name, key -> new Operation(timing));
         operation.add(Math.min(MAX_MICROS, Math.max(0, Math.round(timing.durationMs() * 1000))));

@@ -4,17 +4,11 @@ import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
 import io.tocsin.model.ClusterHealth;
-import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
 import io.tocsin.model.QuorumStatus;
 import io.tocsin.model.Recovery;
-import io.tocsin.model.RecoveryLog;
-import io.tocsin.model.RecoveryLog.Attempt;
-import io.tocsin.model.RecoveryLog.Outcome;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
@@ -23,6 +17,12 @@ import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.evidence.InternalFindings;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.registry.Step;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.RecoveryLog;
+import io.tocsin.tracking.RecoveryLog.Attempt;
+import io.tocsin.tracking.RecoveryLog.Outcome;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -86,7 +86,7 @@ public final class RecoveryPlanner {
     }
 
     /** Counts the actions that began for a stored alert, which may have ended. */
-    public void count(Life life) {
+    public void count(StoredAlert life) {
         List<Attempt> attempts = life.tracking().recovery().attempts();
         for (int i = 0; i < attempts.size(); i++) {
             Attempt attempt = attempts.get(i);
@@ -108,7 +108,7 @@ public final class RecoveryPlanner {
     }
 
     /** Goes on with a restored alert. An attempt without an outcome may or may not have run. */
-    public void restore(Life life, Instant now) {
+    public void restore(StoredAlert life, Instant now) {
         count(life);
         List<Attempt> attempts = life.tracking().recovery().attempts();
         for (int i = 0; i < attempts.size(); i++) {
@@ -118,7 +118,7 @@ public final class RecoveryPlanner {
                 change(
                         life.alert().id(),
                         log -> log.ended(number, Outcome.UNKNOWN, "", now),
-                        Cause.RESTORE,
+                        TransitionCause.RESTORE,
                         attempt.action(),
                         "unknown whether it ran, as its member stopped or lost the cluster; it is not tried again",
                         now);
@@ -133,7 +133,7 @@ public final class RecoveryPlanner {
 
     public void runDeadlines(Instant now) {
         for (AlertKey key : deadlines.due(now)) {
-            Life life = alerts.life(key);
+            StoredAlert life = alerts.life(key);
             if (life != null) {
                 review(life.alert().id(), now);
             }
@@ -142,7 +142,7 @@ public final class RecoveryPlanner {
 
     /** Begins the action that is due for an alert, or plans the next one. */
     public void review(String alertId, Instant now) {
-        Life life = alerts.life(alertId);
+        StoredAlert life = alerts.life(alertId);
         if (life == null) {
             noted.remove(alertId);
             return;
@@ -154,7 +154,7 @@ public final class RecoveryPlanner {
         }
     }
 
-    private Instant next(Life life, Set<Recovery> recoveries, Instant now) {
+    private Instant next(StoredAlert life, Set<Recovery> recoveries, Instant now) {
         Alert alert = life.alert();
         if (alert.state() != AlertState.FIRING
                 || life.phase() != AlertPhase.ACTIVE
@@ -206,7 +206,7 @@ public final class RecoveryPlanner {
     }
 
     /** When the next attempt is due; null if there is none. */
-    private static Instant due(Life life, Recovery recovery) {
+    private static Instant due(StoredAlert life, Recovery recovery) {
         List<Attempt> tried = life.tracking().recovery().of(recovery.action());
         if (tried.isEmpty()) {
             return life.alert().firedAt().plus(recovery.after());
@@ -263,7 +263,7 @@ public final class RecoveryPlanner {
         change(
                 alert.id(),
                 log -> log.with(attempt),
-                Cause.DEADLINE,
+                TransitionCause.DEADLINE,
                 action.name(),
                 dry ? "would run " + action.target() + " (dry run), " + count : "begins, " + count,
                 now);
@@ -297,7 +297,7 @@ public final class RecoveryPlanner {
         if (running != null && running.alertId.equals(alertId) && running.number == number) {
             running = null;
         }
-        Life life = alerts.life(alertId);
+        StoredAlert life = alerts.life(alertId);
         List<Attempt> attempts =
                 life == null ? List.of() : life.tracking().recovery().attempts();
         if (number < 1 || number > attempts.size() || !attempts.get(number - 1).awaitsOutcome()) {
@@ -306,7 +306,7 @@ public final class RecoveryPlanner {
         change(
                 alertId,
                 log -> log.ended(number, outcome, outcome == Outcome.DONE ? "" : detail, now),
-                Cause.COMMAND,
+                TransitionCause.COMMAND,
                 attempts.get(number - 1).action(),
                 detail,
                 now);
@@ -318,7 +318,7 @@ public final class RecoveryPlanner {
         change(
                 alertId,
                 log -> log.stoppedBy(by),
-                Cause.COMMAND,
+                TransitionCause.COMMAND,
                 by,
                 "hands off: no further recovery actions for this alert" + (reason.isEmpty() ? "" : ": " + reason),
                 now);
@@ -327,13 +327,18 @@ public final class RecoveryPlanner {
     /** Adds a line to the alert's history, once. */
     private void note(String alertId, String action, String text, Instant now) {
         if (noted.computeIfAbsent(alertId, any -> new HashSet<>()).add(action + text.split(" ", 2)[0])) {
-            change(alertId, log -> log, Cause.DEADLINE, action, text, now);
+            change(alertId, log -> log, TransitionCause.DEADLINE, action, text, now);
         }
     }
 
     private void change(
-            String alertId, UnaryOperator<RecoveryLog> change, Cause cause, String by, String detail, Instant now) {
-        Life life = alerts.life(alertId);
+            String alertId,
+            UnaryOperator<RecoveryLog> change,
+            TransitionCause cause,
+            String by,
+            String detail,
+            Instant now) {
+        StoredAlert life = alerts.life(alertId);
         RecoveryLog log = change.apply(life.tracking().recovery());
         alerts.command(life, new Signal.Recover(log, cause, by, by + ": " + detail), now);
     }

@@ -1,8 +1,8 @@
 package io.tocsin.monitor.registry;
 
-import io.tocsin.model.Cause;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Decision;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 
 /**
@@ -17,21 +17,21 @@ public interface AlertFollower {
      * @param before null if it is new
      * @param after null if it has ended
      */
-    default void replaced(Life before, Life after) {}
+    default void replaced(StoredAlert before, StoredAlert after) {}
 
     /** The problem of an alert that flaps or was draining is back. */
-    default void returned(Life life) {}
+    default void returned(StoredAlert life) {}
 
     /** An open alert goes on under another key. */
-    default void leftKey(Life before) {}
+    default void leftKey(StoredAlert before) {}
 
     /** An alert ends, and the rules still route it. Returns it as it is to be stored. */
-    default Life ending(Life life, Instant now) {
+    default StoredAlert ending(StoredAlert life, Instant now) {
         return life;
     }
 
     /** An alert that is over is stored once more. Returns it as it is to be stored. */
-    default Life storedAnew(Life life) {
+    default StoredAlert storedAnew(StoredAlert life) {
         return life;
     }
 
@@ -41,5 +41,5 @@ public interface AlertFollower {
      * @param stored its alert as it is stored
      * @param cause what made this known, for a decision without transitions
      */
-    default void changed(Decision.Changed changed, Life stored, Cause cause, Instant now) {}
+    default void changed(Decision.Changed changed, StoredAlert stored, TransitionCause cause, Instant now) {}
 }

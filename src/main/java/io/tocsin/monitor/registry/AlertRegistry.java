@@ -4,14 +4,7 @@ import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Escalation;
-import io.tocsin.model.Life;
-import io.tocsin.model.SentLabels;
-import io.tocsin.model.Standing;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Lifecycle;
@@ -19,6 +12,12 @@ import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,13 +44,13 @@ public final class AlertRegistry {
     private final RuleSession session;
     private final AlertEvidence evidence;
     private final ClusterCounters counters;
-    private final Map<AlertKey, Life> open = new HashMap<>();
+    private final Map<AlertKey, StoredAlert> open = new HashMap<>();
     private final Map<String, AlertKey> keysById = new HashMap<>();
 
     private final AlertNumbers numbers;
 
     /** Alerts resolved by hand while their finding stood: they do not open again until it is gone or gets worse. */
-    private final Map<AlertKey, Life> muted = new HashMap<>();
+    private final Map<AlertKey, StoredAlert> muted = new HashMap<>();
 
     /** When the figures of open alerts changed that are not stored with them; the next change of an alert stores them. */
     private final Map<AlertKey, Instant> unstoredFigures = new LinkedHashMap<>();
@@ -100,11 +99,11 @@ public final class AlertRegistry {
         restored.interrupted().stream()
                 .sorted(Comparator.comparing(life -> life.tracking().life()))
                 .forEach(ended::restore);
-        for (Life life : restored.muted()) {
+        for (StoredAlert life : restored.muted()) {
             muted.put(life.alert().key(), life);
         }
-        for (Life stored : restored.open()) {
-            Life life = SentLabels.restored(stored);
+        for (StoredAlert stored : restored.open()) {
+            StoredAlert life = stored.withSentLabels();
             open.put(life.alert().key(), life);
             keysById.put(life.alert().id(), life.alert().key());
             shown.show(life.alert());
@@ -150,7 +149,7 @@ public final class AlertRegistry {
     }
 
     /** Replaces an open alert whose incident changed, and has it stored. */
-    public void replaceAndStore(Life life) {
+    public void replaceAndStore(StoredAlert life) {
         replaced(open.put(life.alert().key(), life), life);
         record(life, List.of(), false);
     }
@@ -161,8 +160,8 @@ public final class AlertRegistry {
     }
 
     /** Replaces an alert by the same one with other notified receivers, unless it has resolved meanwhile. */
-    public void replaceIfOpen(Life life) {
-        Life old = open.get(life.alert().key());
+    public void replaceIfOpen(StoredAlert life) {
+        StoredAlert old = open.get(life.alert().key());
         if (old != null
                 && old.alert().id().equals(life.alert().id())
                 && life.alert().open()) {
@@ -171,34 +170,34 @@ public final class AlertRegistry {
     }
 
     /** The open alert with this id; null if there is none. */
-    public Life life(String alertId) {
+    public StoredAlert life(String alertId) {
         AlertKey key = keysById.get(alertId);
         return key == null ? null : open.get(key);
     }
 
     /** See {@link Episodes#latest}. */
-    public Life latestOfEpisode(String alertId, Instant now) {
+    public StoredAlert latestOfEpisode(String alertId, Instant now) {
         return episodes.latest(alertId, now);
     }
 
     /** The resolved alert from which a pending one takes over if it fires now; null if there is none. */
-    public Life earlierOf(Life pending, Instant now) {
+    public StoredAlert earlierOf(StoredAlert pending, Instant now) {
         return episodes.earlier(pending.alert().key(), now);
     }
 
     /** A copy of the resolved alerts whose escalation waits for a return. */
-    public List<Life> interruptedLives() {
-        return episodes.waiting().stream().filter(Life::isInterrupted).toList();
+    public List<StoredAlert> interruptedLives() {
+        return episodes.waiting().stream().filter(StoredAlert::isInterrupted).toList();
     }
 
-    /** A copy of the resolved alerts that a return {@linkplain Life#mayBeContinued() may continue}. */
-    public List<Life> continuableLives() {
+    /** A copy of the resolved alerts that a return {@linkplain StoredAlert#mayBeContinued() may continue}. */
+    public List<StoredAlert> continuableLives() {
         return episodes.waiting();
     }
 
     /** Passes a response to a resolved alert whose escalation waits for a return; returns the alert after it. */
-    public Life respondBetweenReturns(Life ended, Signal signal, Instant now) {
-        Life after = storedAnew(preview(ended, signal, now));
+    public StoredAlert respondBetweenReturns(StoredAlert ended, Signal signal, Instant now) {
+        StoredAlert after = storedAnew(preview(ended, signal, now));
         episodes.changed(after);
         storeEnded(after);
         return after;
@@ -225,24 +224,24 @@ public final class AlertRegistry {
     public void storeFigures() {
         List.copyOf(unstoredFigures.keySet()).stream()
                 .map(open::get)
-                .sorted(Comparator.comparing((Life life) -> life.alert().severity())
+                .sorted(Comparator.comparing((StoredAlert life) -> life.alert().severity())
                         .reversed())
                 .limit(MAX_STORED_AT_CLOSE)
                 .forEach(life -> record(life, List.of(), false));
     }
 
     /** The open alert of a key; null if there is none. */
-    public Life life(AlertKey key) {
+    public StoredAlert life(AlertKey key) {
         return open.get(key);
     }
 
     /** The open alerts, pending ones included. */
-    public Collection<Life> openLives() {
+    public Collection<StoredAlert> openLives() {
         return open.values();
     }
 
     /** A copy of the open alerts by key. */
-    public Map<AlertKey, Life> byKey() {
+    public Map<AlertKey, StoredAlert> byKey() {
         return Map.copyOf(open);
     }
 
@@ -267,31 +266,31 @@ public final class AlertRegistry {
     }
 
     /** A copy of the alerts that were resolved by hand and whose keys do not open again yet. */
-    public List<Life> mutedLives() {
+    public List<StoredAlert> mutedLives() {
         return List.copyOf(muted.values());
     }
 
     /** Whether all readings that support an open alert are known and fresh. */
     public boolean onFreshReadings(AlertKey key) {
-        Life life = open.get(key);
+        StoredAlert life = open.get(key);
         return life != null
                 && life.because().stream().allMatch(because -> because.omitted() == 0)
                 && session.view().lookup().allFresh(AlertEvidence.facts(life));
     }
 
     /** The alert of a key that was resolved by hand and keeps it muted, else the open one; null if there is neither. */
-    public Life mutedOrOpen(AlertKey key) {
+    public StoredAlert mutedOrOpen(AlertKey key) {
         return muted.getOrDefault(key, open.get(key));
     }
 
     /** Replaces the muted or open alert of a key by the same alert under another key. */
-    public void move(AlertKey former, Life renamed) {
+    public void move(AlertKey former, StoredAlert renamed) {
         AlertKey key = renamed.alert().key();
         if (muted.containsKey(former)) {
             muted.remove(former);
             muted.put(key, renamed);
         } else {
-            Life before = open.remove(former);
+            StoredAlert before = open.remove(former);
             followers.forEach(follower -> follower.leftKey(before));
             unstoredFigures.remove(former);
             deadlines.remove(former);
@@ -306,7 +305,7 @@ public final class AlertRegistry {
     }
 
     /** Goes on with a muted or open alert whose series have other labels, and so maybe under another key. */
-    public void continueAs(Life before, Life after, Instant now) {
+    public void continueAs(StoredAlert before, StoredAlert after, Instant now) {
         step.labelsChange(before.alert().id(), delays.routes(before));
         move(before.alert().key(), after);
         if (after.alert().state() == AlertState.PENDING
@@ -320,19 +319,19 @@ public final class AlertRegistry {
     }
 
     /** What a signal would make of an alert. Nothing is changed. */
-    public Life preview(Life life, Signal signal, Instant now) {
+    public StoredAlert preview(StoredAlert life, Signal signal, Instant now) {
         return lifecycle.decide(life, signal, now) instanceof Decision.Changed changed ? changed.life() : life;
     }
 
     /** Passes a command to an alert whose change is only for the history, and notifies nobody. */
-    public void commandQuietly(Life life, Signal signal, Instant now) {
+    public void commandQuietly(StoredAlert life, Signal signal, Instant now) {
         if (command(life, signal, now) instanceof Decision.Changed changed) {
             step.planned(changed.transitions(), List.of());
         }
     }
 
     /** Passes a command to an alert; the decision is already applied. */
-    public Decision command(Life life, Signal signal, Instant now) {
+    public Decision command(StoredAlert life, Signal signal, Instant now) {
         Decision decision = lifecycle.decide(life, signal, now);
         apply(decision, now);
         return decision;
@@ -341,7 +340,7 @@ public final class AlertRegistry {
     /**
      * Resolves an alert by hand, removes the stale readings that support it, and mutes its key while findings remain.
      */
-    public Decision resolve(Life life, Signal.Resolve signal, Instant now) {
+    public Decision resolve(StoredAlert life, Signal.Resolve signal, Instant now) {
         AlertKey key = life.alert().key();
         Decision decision = lifecycle.decide(life, signal, now);
         if (decision instanceof Decision.Changed changed) {
@@ -354,9 +353,9 @@ public final class AlertRegistry {
     }
 
     /** Ends the alerts whose node or series is gone; returns them. */
-    public List<Alert> end(Predicate<Life> which, Signal.Gone gone, Instant now) {
+    public List<Alert> end(Predicate<StoredAlert> which, Signal.Gone gone, Instant now) {
         List<Alert> resolved = new ArrayList<>();
-        for (Life life : List.copyOf(open.values())) {
+        for (StoredAlert life : List.copyOf(open.values())) {
             if (which.test(life) && lifecycle.decide(life, gone, now) instanceof Decision.Changed changed) {
                 apply(changed, now);
                 resolved.add(changed.life().alert());
@@ -366,8 +365,8 @@ public final class AlertRegistry {
     }
 
     /** Whether the key was resolved by hand and no finding is worse than it was then. */
-    public boolean isMuted(AlertKey key, List<Standing> standing) {
-        Life resolved = muted.get(key);
+    public boolean isMuted(AlertKey key, List<ActiveFinding> standing) {
+        StoredAlert resolved = muted.get(key);
         return resolved != null
                 && standing.stream()
                         .allMatch(one -> one.finding()
@@ -389,9 +388,9 @@ public final class AlertRegistry {
      *
      * @param before the alert as it was open
      */
-    public void reassessIfWorse(Life before, Instant now) {
+    public void reassessIfWorse(StoredAlert before, Instant now) {
         AlertKey key = before.alert().key();
-        List<Standing> standing = evidence.standing(key);
+        List<ActiveFinding> standing = evidence.standing(key);
         Instant holdEnd = Lifecycle.nextHoldEnd(before, standing, now);
         if (holdEnd != null && muted.containsKey(key) && !isMuted(key, standing)) {
             deadlines.set(key, holdEnd);
@@ -405,14 +404,14 @@ public final class AlertRegistry {
 
     /** Lets a key open again, if it was resolved by hand. */
     public void unmute(AlertKey key, Instant now) {
-        Life resolved = muted.remove(key);
+        StoredAlert resolved = muted.remove(key);
         if (resolved != null) {
             record(storedAnew(resolved.clear(now)), List.of(), false);
         }
     }
 
     /** Has an alert that is over stored anew. */
-    public void storeEnded(Life life) {
+    public void storeEnded(StoredAlert life) {
         muted.computeIfPresent(
                 life.alert().key(),
                 (key, old) -> old.alert().id().equals(life.alert().id()) ? life : old);
@@ -434,26 +433,26 @@ public final class AlertRegistry {
     }
 
     /** Has an alert stored as it is, although no transition has changed it. */
-    public void store(Life life) {
+    public void store(StoredAlert life) {
         record(life, List.of(), false);
     }
 
     /** Stores when a firing alert reaches its next level; null for never. */
-    public void planEscalation(Life life, Instant next, Instant now) {
-        Life planned = life.with(life.alert().planned(next));
+    public void planEscalation(StoredAlert life, Instant next, Instant now) {
+        StoredAlert planned = life.with(life.alert().planned(next));
         open.put(life.alert().key(), planned);
         store(planned);
         schedule(life.alert().key(), now);
     }
 
-    private void replaced(Life before, Life after) {
+    private void replaced(StoredAlert before, StoredAlert after) {
         for (AlertFollower follower : followers) {
             follower.replaced(before, after);
         }
     }
 
-    private Life storedAnew(Life over) {
-        Life life = over;
+    private StoredAlert storedAnew(StoredAlert over) {
+        StoredAlert life = over;
         for (AlertFollower follower : followers) {
             life = follower.storedAnew(life);
         }
@@ -461,16 +460,16 @@ public final class AlertRegistry {
     }
 
     /** Adds an alert to the step, with the transitions that have led to it. */
-    private void record(Life life, List<Transition> transitions, boolean discarded) {
+    private void record(StoredAlert life, List<Transition> transitions, boolean discarded) {
         unstoredFigures.remove(life.alert().key());
         changes.note(life.alert());
         step.changed(life, transitions, discarded);
     }
 
     /** Goes on with the present figures of an alert. They are not stored by themselves, as they change with each reading. */
-    private void refresh(Life life, Instant now) {
+    private void refresh(StoredAlert life, Instant now) {
         AlertKey key = life.alert().key();
-        Life before = open.get(key);
+        StoredAlert before = open.get(key);
         if (before == null || before == life) {
             return;
         }
@@ -485,12 +484,12 @@ public final class AlertRegistry {
     }
 
     /** What a signal would do to an alert; {@link #apply} carries it out. */
-    public Decision decide(Life life, Signal signal, Instant now) {
+    public Decision decide(StoredAlert life, Signal signal, Instant now) {
         return lifecycle.decide(life, signal, now);
     }
 
     /** What its findings would do to an open alert, which may take over the escalation of an earlier one. */
-    public Decision decideOnFindings(Life life, Signal.Findings findings, Instant now) {
+    public Decision decideOnFindings(StoredAlert life, Signal.Findings findings, Instant now) {
         return lifecycle.decide(life, findings, episodes.earlier(life.alert().key(), now), now);
     }
 
@@ -503,18 +502,18 @@ public final class AlertRegistry {
 
     /** Applies a decision. If it has no transitions, a suppression that changes with it counts as caused by a reading. */
     public void apply(Decision decision, Instant now) {
-        apply(decision, Cause.READING, now);
+        apply(decision, TransitionCause.READING, now);
     }
 
     /** Applies a decision; {@code cause} is that of a changed suppression if the decision has no transitions. */
-    public void apply(Decision decision, Cause cause, Instant now) {
+    public void apply(Decision decision, TransitionCause cause, Instant now) {
         if (decision instanceof Decision.NothingToStore nothing) {
             refresh(nothing.life(), now);
         }
         if (!(decision instanceof Decision.Changed changed)) {
             return;
         }
-        Life life = changed.life();
+        StoredAlert life = changed.life();
         Alert alert = life.alert();
         AlertKey key = alert.key();
         if (changed.discarded() || !alert.open()) {
@@ -533,7 +532,7 @@ public final class AlertRegistry {
             session.put(alert);
             ended.add(life, changed.discarded(), now);
         } else {
-            Life before = open.put(key, life);
+            StoredAlert before = open.put(key, life);
             replaced(before, life);
             keysById.put(alert.id(), key);
             ended.reopened(alert.id());
@@ -570,13 +569,13 @@ public final class AlertRegistry {
 
     /** Sets the alert's next deadline, and the missing readings whose return reassesses it. */
     public void schedule(AlertKey key, Instant now) {
-        Life life = open.get(key);
+        StoredAlert life = open.get(key);
         if (life == null) {
             return;
         }
         session.view().sources().kept().put(life);
         deadlines.plan(key, evidence.nextDeadline(life, now), now);
-        List<Because> awaited = evidence.awaited(life, now);
+        List<StoredFinding> awaited = evidence.awaited(life, now);
         if (awaited.isEmpty()) {
             session.awaited().stop(key);
         } else {

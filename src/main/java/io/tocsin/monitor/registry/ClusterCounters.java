@@ -1,7 +1,7 @@
 package io.tocsin.monitor.registry;
 
 import io.tocsin.evaluate.PutResult;
-import io.tocsin.model.ChangeKind;
+import io.tocsin.tracking.ChangeKind;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.tocsin.monitor.registry;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.BoundedMap;
-import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
-import io.tocsin.model.StateHistory;
+import io.tocsin.tracking.StateHistory;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -46,7 +46,7 @@ public final class EndedAlerts {
      * Adds what only the last alert of a key knows: since when its problem has come and gone. That may be before all the firings that a
      * restart reads, and it begins again after a response.
      */
-    void restore(Life last) {
+    void restore(StoredAlert last) {
         StateHistory history = last.wholeHistory();
         if (history.criticalSince() != null) {
             histories.put(last.alert().key(), history);
@@ -58,7 +58,7 @@ public final class EndedAlerts {
      *
      * @param lapsed whether it was pending, so that the next alert of the key has its id
      */
-    void add(Life life, boolean lapsed, Instant at) {
+    void add(StoredAlert life, boolean lapsed, Instant at) {
         Alert alert = life.alert();
         reasons.put(alert.id(), new Reason(lapsed, alert.resolution().because()));
         if (lapsed) {

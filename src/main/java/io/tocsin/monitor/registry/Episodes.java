@@ -3,10 +3,10 @@ package io.tocsin.monitor.registry;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Episode;
-import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.Episode;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,19 +25,19 @@ final class Episodes {
     @Limit("resolved critical alerts of a monitored cluster whose escalation waits for their return")
     private static final int MAX_WAITING = 50_000;
 
-    private final Function<AlertKey, Life> open;
+    private final Function<AlertKey, StoredAlert> open;
 
     /** The resolved alerts that a return may continue, in the order in which they ended. */
-    private final Map<AlertKey, Life> waiting = new LinkedHashMap<>();
+    private final Map<AlertKey, StoredAlert> waiting = new LinkedHashMap<>();
 
     /** The key of each episode, by what the ids of its alerts have in common. */
     private final Map<String, AlertKey> keys = new HashMap<>();
 
     /** @param open the open alert of a key; null if there is none */
-    Episodes(Function<AlertKey, Life> open, ClusterSnapshot restored) {
+    Episodes(Function<AlertKey, StoredAlert> open, ClusterSnapshot restored) {
         this.open = open;
-        Comparator<Life> byEnd =
-                Comparator.comparing((Life life) -> life.alert().resolution().at());
+        Comparator<StoredAlert> byEnd = Comparator.comparing(
+                (StoredAlert life) -> life.alert().resolution().at());
         Stream.concat(
                         restored.interrupted().stream()
                                 .sorted(byEnd.thenComparing(
@@ -47,7 +47,7 @@ final class Episodes {
     }
 
     /** Has to follow each change of an alert but the lapse of a pending one. */
-    void changed(Life life) {
+    void changed(StoredAlert life) {
         Alert alert = life.alert();
         Episode episode = life.tracking().episode();
         if (alert.state() == AlertState.PENDING) {
@@ -64,7 +64,7 @@ final class Episodes {
         }
     }
 
-    private void forget(Life life) {
+    private void forget(StoredAlert life) {
         if (life != null && life.tracking().episode() != null) {
             keys.remove(AlertKey.idPrefix(life.tracking().episode().firstId()));
         }
@@ -72,9 +72,9 @@ final class Episodes {
 
     /** Forgets the problems that have not come back in time. Those that only lack room are counted. */
     void expire(Instant now, ClusterCounters counters) {
-        Iterator<Life> oldest = waiting.values().iterator();
+        Iterator<StoredAlert> oldest = waiting.values().iterator();
         while (oldest.hasNext()) {
-            Life life = oldest.next();
+            StoredAlert life = oldest.next();
             if (life.mayBeContinued(now) && waiting.size() <= MAX_WAITING) {
                 return;
             } else if (life.awaitsReturn(now)) {
@@ -86,15 +86,15 @@ final class Episodes {
     }
 
     /** The resolved alert from which an alert of a key takes over if it fires now; null if there is none. */
-    Life earlier(AlertKey key, Instant now) {
-        Life life = waiting.get(key);
+    StoredAlert earlier(AlertKey key, Instant now) {
+        StoredAlert life = waiting.get(key);
         return life != null && life.awaitsReturn(now) ? life : null;
     }
 
     /** The latest alert of the episode that a resolved alert belongs to; null if there is none, or that episode is over. */
-    Life latest(String alertId, Instant now) {
+    StoredAlert latest(String alertId, Instant now) {
         AlertKey key = keys.get(AlertKey.idPrefix(alertId));
-        Life life = key == null ? null : open.apply(key);
+        StoredAlert life = key == null ? null : open.apply(key);
         if (key != null && (life == null || life.alert().state() == AlertState.PENDING)) {
             life = earlier(key, now);
         }
@@ -102,7 +102,7 @@ final class Episodes {
     }
 
     /** A copy of the resolved alerts that a return may continue. */
-    List<Life> waiting() {
+    List<StoredAlert> waiting() {
         return List.copyOf(waiting.values());
     }
 }

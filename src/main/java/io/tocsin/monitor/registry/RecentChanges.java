@@ -1,14 +1,14 @@
 package io.tocsin.monitor.registry;
 
+import io.tocsin.display.ChangesBefore;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Change;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Transition;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -100,8 +100,8 @@ public final class RecentChanges {
      *
      * @param nodesOf the nodes that an alert without a node of its own stands for
      */
-    public Life named(
-            Life life, List<Transition> transitions, Function<Alert, Collection<String>> nodesOf, Instant now) {
+    public StoredAlert named(
+            StoredAlert life, List<Transition> transitions, Function<Alert, Collection<String>> nodesOf, Instant now) {
         Alert alert = life.alert();
         if (byNode.isEmpty() || transitions.isEmpty() || alert.firedAt() == null || alert.change()) {
             return life;

@@ -2,8 +2,8 @@ package io.tocsin.monitor.registry;
 
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Life;
 import io.tocsin.model.Suppression;
+import io.tocsin.tracking.StoredAlert;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -51,7 +51,7 @@ public final class ShownAlerts {
      *
      * @param life the open alert with the id; null if it has ended
      */
-    public boolean showAtTeamLevel(String id, Life life, int level) {
+    public boolean showAtTeamLevel(String id, StoredAlert life, int level) {
         Integer before = level == 0 ? teamLevels.remove(id) : teamLevels.put(id, level);
         if (life == null || !Suppression.isConsequence(life.alert()) || (before == null ? 0 : before) == level) {
             return false;

@@ -2,8 +2,8 @@ package io.tocsin.monitor.registry;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.Telemetry;
-import io.tocsin.model.Transition;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.Transition;
 import java.time.Instant;
 import java.util.List;
 

@@ -5,25 +5,25 @@ import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Escalation;
 import io.tocsin.model.Head;
-import io.tocsin.model.Life;
 import io.tocsin.model.MetricAlert;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Schedule;
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.escalation.EscalationPlanner;
 import io.tocsin.monitor.escalation.StepProgress;
 import io.tocsin.monitor.plan.RouteEvent;
 import io.tocsin.monitor.plan.UnannouncedEnds;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.sources.SeenSource;
 import io.tocsin.store.Transaction;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,7 +43,7 @@ public final class StepBuilder {
     /** An alert that changed in this step, or whose routes did. */
     public static final class ChangedAlert {
         /** As it is stored and published; planning its notifications may replace it. */
-        public Life life;
+        public StoredAlert life;
 
         /** Whether it has to be stored. */
         public boolean store;
@@ -110,7 +110,7 @@ public final class StepBuilder {
     private final Map<RouteId, StepProgress> beforeEscalation = new HashMap<>();
 
     /** By the id of an alert, its schedule before its rows changed in this step. */
-    private final Map<String, Schedule> formerSchedules = new HashMap<>();
+    private final Map<String, EscalationSchedule> formerSchedules = new HashMap<>();
 
     /** @param team null for the alert's own route */
     private record RouteId(String alertId, String team) {}
@@ -133,7 +133,7 @@ public final class StepBuilder {
     }
 
     /** Adds an alert that has to be stored. */
-    void changed(Life life, List<Transition> transitions, boolean discarded) {
+    void changed(StoredAlert life, List<Transition> transitions, boolean discarded) {
         ChangedAlert alert = alerts.computeIfAbsent(life.alert().id(), id -> new ChangedAlert());
         if (alert.discarded && !discarded) {
             // the id of a pending alert that lapsed is in use again
@@ -152,7 +152,7 @@ public final class StepBuilder {
     }
 
     /** Gives an alert of this step its present figures; returns whether the step has the alert. */
-    boolean refreshed(Life life) {
+    boolean refreshed(StoredAlert life) {
         ChangedAlert alert = alerts.get(life.alert().id());
         if (alert == null || !alert.store || alert.discarded) {
             return false;
@@ -162,7 +162,7 @@ public final class StepBuilder {
     }
 
     /** Notes a level that an alert is about to reach. */
-    public void escalated(Life life, EscalationPlanner.Level level) {
+    public void escalated(StoredAlert life, EscalationPlanner.Level level) {
         String alertId = life.alert().id();
         escalatesFrom(
                 alertId,
@@ -192,15 +192,15 @@ public final class StepBuilder {
     }
 
     /** Notes the schedule of an alert whose rows are about to change. */
-    public void rescheduled(Life life) {
+    public void rescheduled(StoredAlert life) {
         if (!life.tracking().schedule().rows().isEmpty()) {
             formerSchedules.put(life.alert().id(), life.tracking().schedule());
         }
     }
 
     /** The schedule that an alert had before its rows last changed in this step; one without rows if they have not. */
-    public Schedule formerSchedule(String alertId) {
-        return formerSchedules.getOrDefault(alertId, Schedule.NONE);
+    public EscalationSchedule formerSchedule(String alertId) {
+        return formerSchedules.getOrDefault(alertId, EscalationSchedule.NONE);
     }
 
     /** Notes the rules and rows by which a cause has escalated for an affected team. */
@@ -217,7 +217,7 @@ public final class StepBuilder {
      * The names to notify of an alert's escalation: those in the steps, and the log. That of a rule also goes to the other names of
      * the alert, except those of rows with steps of their own, and of the steps that rules add. Null if it goes to all who know the alert.
      */
-    public Set<String> stepNames(Life life, Set<String> routes, List<List<RowTarget>> rowsOfSets) {
+    public Set<String> stepNames(StoredAlert life, Set<String> routes, List<List<RowTarget>> rowsOfSets) {
         String alertId = life.alert().id();
         boolean byRules = escalatedByRules.contains(alertId);
         if (!stepNames.containsKey(alertId)) {
@@ -225,7 +225,7 @@ public final class StepBuilder {
         }
         Set<String> earlier = new HashSet<>(life.tracking().escalatedTo());
         life.tracking().schedule().rows().stream()
-                .filter(Schedule.Row::isOfRule)
+                .filter(EscalationSchedule.Row::isOfRule)
                 .forEach(row -> earlier.removeAll(row.names()));
         boolean rowsEscalate = rowsOfSets.stream().anyMatch(RowRouting::escalate);
         if (byRules && !rowsEscalate && earlier.equals(life.tracking().escalatedTo())) {
@@ -356,9 +356,9 @@ public final class StepBuilder {
      *
      * @param open an open alert by its id; null if there is none
      */
-    public Collection<ChangedAlert> alerts(Function<String, Life> open) {
+    public Collection<ChangedAlert> alerts(Function<String, StoredAlert> open) {
         for (String id : rerouted) {
-            Life life = alerts.containsKey(id) ? null : open.apply(id);
+            StoredAlert life = alerts.containsKey(id) ? null : open.apply(id);
             if (life != null && life.alert().state() == AlertState.FIRING) {
                 alerts.computeIfAbsent(id, any -> new ChangedAlert()).life = life;
             }
@@ -393,7 +393,7 @@ public final class StepBuilder {
     }
 
     /** Adds the notifications of the {@link #report} about an alert, if it has one. */
-    public void sendReport(Life life, Recipients recipients, Instant now) {
+    public void sendReport(StoredAlert life, Recipients recipients, Instant now) {
         Report report = reports.get(life.alert().id());
         if (report != null) {
             // the open alerts that this step releases count from its end too

@@ -1,14 +1,10 @@
 package io.tocsin.monitor.responses;
 
 import io.tocsin.model.Ack;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
 import io.tocsin.model.TeamAcks;
-import io.tocsin.model.WayKind;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.coverage.SeveralNodes;
@@ -18,7 +14,11 @@ import io.tocsin.monitor.outage.Outages;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.settle.AlertSuppressor;
 import io.tocsin.monitor.teams.TeamResponses;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.silence.AccountScope;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -83,12 +83,17 @@ public final class Acknowledgements {
      *
      * @param source null for a response that holds for everybody in any case
      */
-    Answered give(Life life, Signal.Acknowledge signal, AnswerSource source, Times times, Instant now) {
+    Answered give(StoredAlert life, Signal.Acknowledge signal, AnswerSource source, Times times, Instant now) {
         return give(life, signal, source, null, times, now);
     }
 
     private Answered give(
-            Life life, Signal.Acknowledge signal, AnswerSource source, String consequenceId, Times times, Instant now) {
+            StoredAlert life,
+            Signal.Acknowledge signal,
+            AnswerSource source,
+            String consequenceId,
+            Times times,
+            Instant now) {
         Alert alert = life.alert();
         List<AffectedTeam> teams = source == null || alert.state() != AlertState.FIRING
                 ? List.of()
@@ -106,7 +111,7 @@ public final class Acknowledgements {
                 : !teams.stream().allMatch(AffectedTeam::hasOwnAck)) {
             recordCoverage(life, teams, signal, source == null ? AccountScope.ALL : source.scope(), times, now);
         }
-        Life cause = continuing(alert);
+        StoredAlert cause = continuing(alert);
         // somebody who has responded for a team is no stranger, whose response would hold for everybody
         while (cause != null
                 && source != null
@@ -125,7 +130,8 @@ public final class Acknowledgements {
     }
 
     /** Whether somebody was notified of a consequence, but its cause concerns only others, and so has reused no message of theirs. */
-    private boolean knowsOnly(AnswerSource source, Life consequence, Life cause, String by, String firstId) {
+    private boolean knowsOnly(
+            AnswerSource source, StoredAlert consequence, StoredAlert cause, String by, String firstId) {
         return !Collections.disjoint(consequence.tracking().heard(), source.receivers())
                 && Collections.disjoint(cause.tracking().heard(), source.receivers())
                 && !teamResponses.isOnOwnRoute(cause, source)
@@ -134,7 +140,7 @@ public final class Acknowledgements {
 
     /** Has what an acknowledgement covers stored with its alert. */
     private void recordCoverage(
-            Life life,
+            StoredAlert life,
             List<AffectedTeam> teams,
             Signal.Acknowledge signal,
             AccountScope scope,
@@ -145,7 +151,9 @@ public final class Acknowledgements {
         String via = signal.via() == null || keepsIncidents.test(signal.via()) ? null : signal.via();
         boolean isLastMessage = via != null
                 && (SeveralNodes.isAboutSeveral(alert)
-                        || WayKind.of(via).filter(way -> way != WayKind.PUSH).isPresent());
+                        || ContactMethodKind.of(via)
+                                .filter(way -> way != ContactMethodKind.PUSH)
+                                .isPresent());
         Instant message = times.shown != null || !isLastMessage
                 ? times.shown
                 : life.tracking().group().mentions().messages().get(via);
@@ -170,7 +178,7 @@ public final class Acknowledgements {
      *
      * @param source null for a response that holds for everybody in any case
      */
-    Answered giveBetweenReturns(Life ended, Signal.Acknowledge signal, AnswerSource source, Instant now) {
+    Answered giveBetweenReturns(StoredAlert ended, Signal.Acknowledge signal, AnswerSource source, Instant now) {
         List<AffectedTeam> teams = source == null ? List.of() : teamsOf(ended, signal.by(), source, null);
         if (teams.isEmpty()) {
             return new Answered(
@@ -181,21 +189,22 @@ public final class Acknowledgements {
         List<AffectedTeam> all = ended.tracking().affected().stream()
                 .map(team -> teams.contains(team) ? team.acknowledged(ack, Set.of(from)) : team)
                 .toList();
-        Life after = alerts.respondBetweenReturns(ended, new Signal.Teams(all, false, Cause.COMMAND, null, false), now);
+        StoredAlert after = alerts.respondBetweenReturns(
+                ended, new Signal.Teams(all, false, TransitionCause.COMMAND, null, false), now);
         return new Answered(new Decision.NothingToStore(after), ack, AffectedTeam.names(teams));
     }
 
     /** The cause that is acknowledged with an alert, as it has continued its messages; null if there is none. */
-    private Life continuing(Alert alert) {
+    private StoredAlert continuing(Alert alert) {
         return alert.state() == AlertState.FIRING && alert.suppression() != null
                 ? alerts.life(Incident.of(alert).continuedBy())
                 : null;
     }
 
     /** The other alerts that have their acknowledgement from one, also through others. */
-    List<Alert> coveredBy(Life life) {
+    List<Alert> coveredBy(StoredAlert life) {
         List<Alert> covered = new ArrayList<>();
-        Deque<Life> next = new ArrayDeque<>(List.of(life));
+        Deque<StoredAlert> next = new ArrayDeque<>(List.of(life));
         Set<String> seen = new HashSet<>(Set.of(life.alert().id()));
         while (!next.isEmpty()) {
             groups.coveredBy(next.poll())
@@ -209,7 +218,7 @@ public final class Acknowledgements {
     }
 
     /** Changes the duration of the alert's acknowledgement, and of those of the person's teams. Without any, nothing happens. */
-    void change(Life life, Signal.ChangeAck signal, AnswerSource source, Instant now) {
+    void change(StoredAlert life, Signal.ChangeAck signal, AnswerSource source, Instant now) {
         List<AffectedTeam> teams = teamsOf(life, signal.by(), source, null);
         Set<Ack> acks = standing(life.alert(), teams);
         Ack whole = life.alert().ack();
@@ -220,7 +229,7 @@ public final class Acknowledgements {
         change(life, acks, signal, now);
     }
 
-    private void change(Life life, Set<Ack> acks, Signal.ChangeAck signal, Instant now) {
+    private void change(StoredAlert life, Set<Ack> acks, Signal.ChangeAck signal, Instant now) {
         for (String id : sharingMessages(life)) {
             teamResponses.changeAcks(alerts.life(id), acks, signal, now);
             if (hasOneOf(id, acks)) {
@@ -236,7 +245,7 @@ public final class Acknowledgements {
      * @param givenBy as in {@link #withdrawnBy}
      * @return why it is refused; null if it is done
      */
-    String withdraw(Life life, Signal.Withdraw signal, String givenBy, AnswerSource source, Instant now) {
+    String withdraw(StoredAlert life, Signal.Withdraw signal, String givenBy, AnswerSource source, Instant now) {
         Alert alert = life.alert();
         Set<Ack> acks = withdrawnBy(life, signal.by(), givenBy, source);
         if (acks.isEmpty() && givenBy != null) {
@@ -249,7 +258,7 @@ public final class Acknowledgements {
         }
         // a second press on a reused message has given its cause an acknowledgement of its own
         Set<String> authors = acks.stream().map(Ack::by).collect(Collectors.toSet());
-        for (Life cause = continuing(alert); cause != null; cause = continuing(cause.alert())) {
+        for (StoredAlert cause = continuing(alert); cause != null; cause = continuing(cause.alert())) {
             acksOf(teamsOf(cause, signal.by(), source, null)).stream()
                     .filter(ack -> authors.contains(ack.by()))
                     .forEach(acks::add);
@@ -263,7 +272,7 @@ public final class Acknowledgements {
      *
      * @param givenBy selects them by the name of their author, and not by the person's teams; may be null
      */
-    Set<Ack> withdrawnBy(Life life, String by, String givenBy, AnswerSource source) {
+    Set<Ack> withdrawnBy(StoredAlert life, String by, String givenBy, AnswerSource source) {
         if (givenBy != null) {
             Set<Ack> acks = standing(life.alert(), life.tracking().affected());
             acks.removeIf(ack -> !ack.by().equals(givenBy));
@@ -278,7 +287,7 @@ public final class Acknowledgements {
     }
 
     /** Ends some acknowledgements of an alert and its teams. */
-    void withdraw(Life life, Set<Ack> acks, Signal.Withdraw signal, Instant now) {
+    void withdraw(StoredAlert life, Set<Ack> acks, Signal.Withdraw signal, Instant now) {
         for (String id : sharingMessages(life)) {
             teamResponses.withdrawAcks(alerts.life(id), acks, signal, now);
             if (hasOneOf(id, acks) && alerts.life(id).tracking().isNormal() && !signal.atOnce()) {
@@ -302,7 +311,7 @@ public final class Acknowledgements {
      *
      * @param consequenceId the consequence whose message the person responds to; null if it is one of the alert
      */
-    List<AffectedTeam> teamsOf(Life life, String by, AnswerSource source, String consequenceId) {
+    List<AffectedTeam> teamsOf(StoredAlert life, String by, AnswerSource source, String consequenceId) {
         if (source.isLimitedFor(life.alert())) {
             boolean mayAll = source.scope().allows(life.alert());
             return life.tracking().affected().stream()
@@ -320,7 +329,7 @@ public final class Acknowledgements {
     }
 
     /** The names of the waiting teams that a person would acknowledge for only because Tocsin cannot place that person. */
-    List<String> teamsOfStranger(Life life, String by, AnswerSource source) {
+    List<String> teamsOfStranger(StoredAlert life, String by, AnswerSource source) {
         List<AffectedTeam> waiting = life.tracking().affected().stream()
                 .filter(AffectedTeam::waitsForAnswer)
                 .toList();
@@ -344,14 +353,14 @@ public final class Acknowledgements {
     }
 
     /** The ids of an alert and of all that share their messages with it, and so may have been acknowledged by the same response. */
-    Set<String> sharingMessages(Life life) {
+    Set<String> sharingMessages(StoredAlert life) {
         Set<String> ids = new LinkedHashSet<>();
         addSharing(life.alert().id(), ids);
         return ids;
     }
 
     private void addSharing(String alertId, Set<String> ids) {
-        Life life = alerts.life(alertId);
+        StoredAlert life = alerts.life(alertId);
         if (life != null && ids.add(alertId)) {
             Incident incident = Incident.of(life.alert());
             addSharing(incident.continuedBy(), ids);

@@ -2,8 +2,6 @@ package io.tocsin.monitor.responses;
 
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.escalation.AnswerSource;
@@ -18,6 +16,8 @@ import io.tocsin.monitor.teams.AffectedTeams;
 import io.tocsin.monitor.teams.TeamResponses;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.AccountScope;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -71,7 +71,7 @@ public final class AlertResponses {
     }
 
     /** See {@link Acknowledgements#teamsOfStranger}. */
-    public List<String> teamChoices(Life life, String by, Instant now) {
+    public List<String> teamChoices(StoredAlert life, String by, Instant now) {
         return life.tracking().affected().isEmpty()
                 ? List.of()
                 : acknowledgements.teamsOfStranger(life, CommandTexts.name(by), source(by, null, Limits.NONE, now));
@@ -86,23 +86,23 @@ public final class AlertResponses {
         String id = command.alertId();
         if (command instanceof Command.Recovered end
                 && recoveries.ended(id, end.number(), end.outcome(), CommandTexts.message(end.detail()), now)) {
-            settleLoop.settle(Cause.COMMAND, now);
+            settleLoop.settle(TransitionCause.COMMAND, now);
         }
-        Life life = alerts.life(id);
+        StoredAlert life = alerts.life(id);
         if (life != null) {
             // "./tocsin ack 3f2a" names the next alert as soon as its hold has begun
-            Life earlier = life.alert().state() == AlertState.PENDING ? alerts.earlierOf(life, now) : null;
+            StoredAlert earlier = life.alert().state() == AlertState.PENDING ? alerts.earlierOf(life, now) : null;
             return onLife(
                     earlier != null && command instanceof Command.Acknowledge ? earlier : life, command, limits, now);
         }
-        Life latest = command.followsReturns() ? alerts.latestOfEpisode(id, now) : null;
+        StoredAlert latest = command.followsReturns() ? alerts.latestOfEpisode(id, now) : null;
         return latest != null && (latest.alert().open() || command instanceof Command.Acknowledge)
                 ? onLife(latest, command, limits, now)
                 : notOpen(id);
     }
 
     /** @param life the alert of the command, the one that has taken over its escalation, or one that waits for a return */
-    private CommandResult onLife(Life life, Command command, Limits limits, Instant now) {
+    private CommandResult onLife(StoredAlert life, Command command, Limits limits, Instant now) {
         if (ScopeCheck.isPartyToPage(life, limits.scope, recipients.get())) {
             return onLife(life, command, new Limits(AccountScope.ALL, limits.team), now);
         }
@@ -122,7 +122,7 @@ public final class AlertResponses {
                 : onOpen(life, command, limits, now);
     }
 
-    private CommandResult onOpen(Life life, Command command, Limits limits, Instant now) {
+    private CommandResult onOpen(StoredAlert life, Command command, Limits limits, Instant now) {
         String id = life.alert().id();
         if (command instanceof Command.Acknowledge ack) {
             return acknowledge(life, ack, limits, now).comparedWith(life.alert());
@@ -155,24 +155,24 @@ public final class AlertResponses {
         } else if (command instanceof Command.HandsOff off
                 && life.tracking().recovery().handsOff() == null) {
             recoveries.handsOff(id, CommandTexts.name(off.by()), CommandTexts.message(off.reason()), now);
-            settleLoop.settle(Cause.COMMAND, now);
+            settleLoop.settle(TransitionCause.COMMAND, now);
         }
         return CommandResult.done(alerts.life(id).alert());
     }
 
-    private CommandResult unlessRefused(Life life, String refusal, Instant now) {
+    private CommandResult unlessRefused(StoredAlert life, String refusal, Instant now) {
         return refusal == null
                 ? result(life, new Decision.NothingToStore(life), null, now)
                 : CommandResult.refused(refusal);
     }
 
-    private boolean answersForTeam(Life life, Command.Acknowledge ack, Instant now) {
+    private boolean answersForTeam(StoredAlert life, Command.Acknowledge ack, Instant now) {
         AnswerSource source = source(ack.by(), ack.via(), Limits.NONE, now);
         return life.alert().state() == AlertState.FIRING
                 && !teamResponses.answeringTeams(life, source, null).isEmpty();
     }
 
-    private CommandResult acknowledge(Life life, Command.Acknowledge ack, Limits limits, Instant now) {
+    private CommandResult acknowledge(StoredAlert life, Command.Acknowledge ack, Limits limits, Instant now) {
         String id = life.alert().id();
         Signal.Acknowledge signal = signal(ack);
         AnswerSource source = source(ack, limits, now);
@@ -196,10 +196,11 @@ public final class AlertResponses {
                 .covering(acknowledgements.coveredBy(life));
     }
 
-    private CommandResult acknowledgeBetweenReturns(Life ended, Command.Acknowledge ack, Limits limits, Instant now) {
+    private CommandResult acknowledgeBetweenReturns(
+            StoredAlert ended, Command.Acknowledge ack, Limits limits, Instant now) {
         Acknowledgements.Answered answered =
                 acknowledgements.giveBetweenReturns(ended, signal(ack), source(ack, limits, now), now);
-        Life after = ((Decision.NothingToStore) answered.decision()).life();
+        StoredAlert after = ((Decision.NothingToStore) answered.decision()).life();
         return forTeams(CommandResult.done(after.alert()), answered);
     }
 
@@ -228,9 +229,9 @@ public final class AlertResponses {
     }
 
     /** Resolves an alert by hand; refused while a fresh reading supports it. One about several servers goes with theirs. */
-    private CommandResult resolve(Life life, Command.Resolve command, AccountScope scope, Instant now) {
+    private CommandResult resolve(StoredAlert life, Command.Resolve command, AccountScope scope, Instant now) {
         LossesBelow below = LossesBelow.of(life, session, alerts::life);
-        for (Life other : below.restating()) {
+        for (StoredAlert other : below.restating()) {
             if (!scope.allows(other.alert())) {
                 throw scope.refusal(other.alert());
             }
@@ -245,7 +246,7 @@ public final class AlertResponses {
         }
         String by = CommandTexts.name(command.by());
         Decision decision = alerts.resolve(life, new Signal.Resolve(by, support), now);
-        List<Life> ended = decision instanceof Decision.Changed ? below.restating() : List.of();
+        List<StoredAlert> ended = decision instanceof Decision.Changed ? below.restating() : List.of();
         ended.forEach(one -> alerts.resolve(alerts.life(one.alert().id()), new Signal.Resolve(by, null), now));
         CommandResult result = result(life, decision, command.answeredAt(), now);
         alerts.unmuteIfClear(life.alert().key(), now);
@@ -260,15 +261,15 @@ public final class AlertResponses {
     }
 
     /** {@code answeredAt} is the receiver that need not be notified of the decision; null for none. */
-    private CommandResult result(Life before, Decision decision, String answeredAt, Instant now) {
+    private CommandResult result(StoredAlert before, Decision decision, String answeredAt, Instant now) {
         if (decision instanceof Decision.Refused refused) {
             return CommandResult.refused(refused.reason());
         }
         if (answeredAt != null) {
             alerts.step().answeredAt(before.alert().id(), answeredAt);
         }
-        settleLoop.settle(Cause.COMMAND, now);
-        Life life = alerts.life(before.alert().id());
+        settleLoop.settle(TransitionCause.COMMAND, now);
+        StoredAlert life = alerts.life(before.alert().id());
         if (life == null) {
             life = decision instanceof Decision.Changed changed ? changed.life() : before;
         }

@@ -2,13 +2,13 @@ package io.tocsin.monitor.responses;
 
 import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.Failure;
+import io.tocsin.display.EffectsText;
 import io.tocsin.model.Ack;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.DidYouMean;
-import io.tocsin.model.EffectsText;
-import io.tocsin.model.Life;
 import io.tocsin.model.Text;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ public record CommandResult(Alert alert, JsonObject answer, int code, String rea
         return new CommandResult(null, null, Failure.NOT_FOUND, "there is no open alert " + alertId);
     }
 
-    static CommandResult unknownTeam(Life life, String team) {
+    static CommandResult unknownTeam(StoredAlert life, String team) {
         List<String> teams = AffectedTeam.names(life.tracking().affected());
         return refused("alert " + life.alert().id() + " is not routed to " + Text.quoted(team, 80)
                 + (teams.isEmpty() ? "" : "; it affects " + String.join(", ", teams)));

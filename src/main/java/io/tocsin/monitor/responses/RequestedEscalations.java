@@ -3,14 +3,10 @@ package io.tocsin.monitor.responses;
 import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.Ack;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.BoundedMap;
-import io.tocsin.model.Cause;
 import io.tocsin.model.DidYouMean;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.escalation.AnswerSource;
@@ -23,6 +19,10 @@ import io.tocsin.monitor.settle.AlertEscalator;
 import io.tocsin.monitor.settle.SettleLoop;
 import io.tocsin.monitor.teams.TeamResponses;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -95,7 +95,7 @@ public final class RequestedEscalations {
      * @param unlessTaken whether it is refused if it would withdraw the acknowledgement of somebody else
      * @return why it is refused; null if it is done
      */
-    String escalate(Life life, String by, AnswerSource source, String to, boolean unlessTaken, Instant now) {
+    String escalate(StoredAlert life, String by, AnswerSource source, String to, boolean unlessTaken, Instant now) {
         Alert alert = life.alert();
         if (!life.phase().mayBePassedOn()) {
             return "the alert calls for no one at present";
@@ -172,7 +172,7 @@ public final class RequestedEscalations {
             if (alerts.life(alertId) == null) {
                 return null;
             }
-            Life life = alerts.preview(alerts.life(alertId), withdrawal, now);
+            StoredAlert life = alerts.preview(alerts.life(alertId), withdrawal, now);
             return team == null ? escalations.of(life) : teamResponses.progress(life, team, now);
         }
 
@@ -260,7 +260,7 @@ public final class RequestedEscalations {
                 settleLoop.quarantine(fault);
             }
             shown.show(alerts.life(start.alert().id()).alert());
-            settleLoop.settle(Cause.COMMAND, now);
+            settleLoop.settle(TransitionCause.COMMAND, now);
             return levels;
         }
 
@@ -287,7 +287,7 @@ public final class RequestedEscalations {
         private void withdrawAcks() {
             if (!acks.isEmpty()) {
                 acknowledgements.withdraw(alerts.life(alertId), acks, withdrawal, now);
-                settleLoop.settle(Cause.COMMAND, now);
+                settleLoop.settle(TransitionCause.COMMAND, now);
             }
         }
 
@@ -304,8 +304,8 @@ public final class RequestedEscalations {
         }
 
         /** An alert may become a consequence as its acknowledgement ends, as when a server joins its outage again. */
-        private void reachThroughCause(Life life, Level level) {
-            Life cause = CauseChain.from(life, alerts::life).top();
+        private void reachThroughCause(StoredAlert life, Level level) {
+            StoredAlert cause = CauseChain.from(life, alerts::life).top();
             if (cause.phase().mayBePassedOn() && cause.alert().state() == AlertState.FIRING) {
                 escalator.reach(cause, escalations.inserted(escalations.of(cause), level.names(), by, now), now);
             } else {
@@ -319,7 +319,7 @@ public final class RequestedEscalations {
             Set<String> reached = others(route, level.names());
             reached.removeAll(heard);
             last.put(route.alert().id(), new Done(now, by, present.text(level.names(), now), reached));
-            Life life = alerts.life(alertId);
+            StoredAlert life = alerts.life(alertId);
             if (!life.phase().mayNotify()) {
                 reachThroughCause(life, level);
             } else if (team == null) {
@@ -327,7 +327,7 @@ public final class RequestedEscalations {
             } else {
                 teamResponses.reach(alerts.life(alertId), team, level, now);
             }
-            settleLoop.settle(Cause.COMMAND, now);
+            settleLoop.settle(TransitionCause.COMMAND, now);
         }
     }
 }

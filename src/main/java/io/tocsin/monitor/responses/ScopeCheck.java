@@ -2,9 +2,7 @@ package io.tocsin.monitor.responses;
 
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Ack;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Life;
 import io.tocsin.model.PageAlert;
 import io.tocsin.monitor.escalation.AnswerSource;
 import io.tocsin.monitor.evidence.InternalFindings;
@@ -13,6 +11,8 @@ import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.teams.TeamResponses;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.AccountScope;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.StoredAlert;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ public record ScopeCheck(
      * Whether an alert is a page that an account with matchers has sent or was paged by, so that its matchers do not count. As in a
      * rota, the person must have exactly the name of the account.
      */
-    static boolean isPartyToPage(Life life, AccountScope scope, Recipients recipients) {
+    static boolean isPartyToPage(StoredAlert life, AccountScope scope, Recipients recipients) {
         if (!scope.isLimited() || !PageAlert.is(life.alert())) {
             return false;
         }
@@ -68,7 +68,7 @@ public record ScopeCheck(
     }
 
     /** Checks a command about an alert. An affected team may respond to a cause, as long as that changes only its own part. */
-    void onAlert(Life life, Command command, String by, AnswerSource source) {
+    void onAlert(StoredAlert life, Command command, String by, AnswerSource source) {
         AccountScope scope = source.scope();
         Alert alert = life.alert();
         if (!scope.isLimited()) {
@@ -95,9 +95,9 @@ public record ScopeCheck(
     }
 
     /** An acknowledgement that is ended or changed may also stand for other alerts and teams. */
-    private void requireHolders(Life life, Set<Ack> acks, AccountScope scope) {
+    private void requireHolders(StoredAlert life, Set<Ack> acks, AccountScope scope) {
         for (String id : acknowledgements.sharingMessages(life)) {
-            Life sharing = alerts.life(id);
+            StoredAlert sharing = alerts.life(id);
             if (acknowledgements.hasOneOf(id, acks) && !scope.allows(sharing.alert())) {
                 throw scope.refusal(sharing.alert());
             }
@@ -114,7 +114,7 @@ public record ScopeCheck(
     /** Every source of a node and each of its alerts must match. A node without labels, as one of Prometheus, goes by its alerts. */
     private void requireWholeNode(String node, AccountScope scope) {
         List<Alert> open = alerts.openLives().stream()
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .filter(alert -> node.equals(alert.node()) && !InternalFindings.isInternal(alert))
                 .toList();
         boolean goesByAlerts = !open.isEmpty() && labelSets(node).stream().allMatch(Map::isEmpty);

@@ -2,11 +2,7 @@ package io.tocsin.monitor.settle;
 
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.FlapDetection;
-import io.tocsin.model.Life;
-import io.tocsin.model.Standing;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.causes.CauseLinks;
@@ -14,6 +10,10 @@ import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.registry.ShownAlerts;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -46,8 +46,8 @@ public final class AlertAssessor {
     }
 
     /** Compares the findings of a key with its alert, and opens, changes or resolves the alert accordingly. */
-    public void reassess(AlertKey key, Cause cause, Instant now) {
-        Life life = alerts.life(key);
+    public void reassess(AlertKey key, TransitionCause cause, Instant now) {
+        StoredAlert life = alerts.life(key);
         if (life != null) {
             Signal.Findings findings = evidence.findings(life, cause, now);
             Decision decision = alerts.decideOnFindings(life, findings, now);
@@ -71,7 +71,7 @@ public final class AlertAssessor {
             alerts.schedule(key, now);
             return;
         }
-        List<Standing> standing = evidence.standing(key);
+        List<ActiveFinding> standing = evidence.standing(key);
         if (standing.isEmpty()) {
             alerts.unmute(key, now);
         } else if (!alerts.isMuted(key, standing)) {
@@ -98,15 +98,15 @@ public final class AlertAssessor {
     }
 
     /** Gives the open alerts the labels that their nodes have now; returns whether the rules have to fire again. */
-    boolean relabel(Cause cause, Instant now) {
+    boolean relabel(TransitionCause cause, Instant now) {
         List<String> ids = session.nodeUpdates().drainRelabelled();
         for (String id : ids) {
-            Life before = alerts.life(id);
+            StoredAlert before = alerts.life(id);
             // an alert whose findings have just ended is labelled when it is reassessed
             boolean stands = before != null
                     && (before.alert().stale()
                             || !evidence.standing(before.alert().key()).isEmpty());
-            Life life = stands ? labels.label(before) : before;
+            StoredAlert life = stands ? labels.label(before) : before;
             if (life != before) {
                 alerts.replaceIfOpen(life);
                 labelsChanged(life, cause, now);
@@ -118,7 +118,7 @@ public final class AlertAssessor {
     }
 
     /** Has an alert with other labels stored, routed and compared with silences. No transition does that. */
-    private void labelsChanged(Life life, Cause cause, Instant now) {
+    private void labelsChanged(StoredAlert life, TransitionCause cause, Instant now) {
         alerts.step().labelsChange(life.alert().id(), delays.routes(life));
         alerts.store(life);
         shown.show(life.alert());
@@ -126,7 +126,7 @@ public final class AlertAssessor {
     }
 
     /** Tells the store, the rules and the consequences of an alert that its node is back, or no longer is. No transition does that. */
-    private void failedNodeChanged(Life life) {
+    private void failedNodeChanged(StoredAlert life) {
         alerts.store(life);
         shown.show(life.alert());
         // they are compared with their causes in the next round, as the same reading may end them in this one
@@ -137,8 +137,8 @@ public final class AlertAssessor {
     }
 
     /** Begins or ends the flapping of an alert, by its history and the limits of the rules. */
-    void detectFlapping(String alertId, Cause cause, Instant now) {
-        Life life = alerts.life(alertId);
+    void detectFlapping(String alertId, TransitionCause cause, Instant now) {
+        StoredAlert life = alerts.life(alertId);
         FlapDetection limits = life == null ? null : session.view().concluded().flapDetection(alertId);
         if (limits != null || life != null && life.tracking().history().flaps()) {
             alerts.apply(alerts.decide(life, new Signal.DetectFlapping(limits), now), cause, now);

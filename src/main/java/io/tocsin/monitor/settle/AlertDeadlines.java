@@ -1,8 +1,6 @@
 package io.tocsin.monitor.settle;
 
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Cause;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.guard.PageGuard;
@@ -11,6 +9,8 @@ import io.tocsin.monitor.notifications.AlertNotifications;
 import io.tocsin.monitor.outage.Outages;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.teams.AffectedTeams;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 
 /** Carries out what time alone does to the alerts. The loop has to settle afterwards. */
@@ -61,14 +61,14 @@ public final class AlertDeadlines {
         suppressor.runDeadlines(now);
         notifications.runUpdates(now);
         for (AlertKey key : alerts.takeDue(now)) {
-            Life life = alerts.life(key);
+            StoredAlert life = alerts.life(key);
             if (life == null) {
-                assessor.reassess(key, Cause.DEADLINE, now);
+                assessor.reassess(key, TransitionCause.DEADLINE, now);
                 continue;
             }
-            suppressor.suppress(key, Cause.DEADLINE, now);
+            suppressor.suppress(key, TransitionCause.DEADLINE, now);
             alerts.apply(alerts.decide(alerts.life(key), new Signal.CheckAckExpiry(), now), now);
-            assessor.reassess(key, Cause.DEADLINE, now);
+            assessor.reassess(key, TransitionCause.DEADLINE, now);
             if (alerts.life(key) != null) {
                 escalator.escalate(alerts.life(key).alert().id(), now, false);
             }

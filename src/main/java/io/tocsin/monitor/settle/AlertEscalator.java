@@ -2,10 +2,7 @@ package io.tocsin.monitor.settle;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
 import io.tocsin.model.Escalation;
-import io.tocsin.model.Life;
-import io.tocsin.model.Schedule;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Signal;
@@ -19,6 +16,9 @@ import io.tocsin.monitor.outage.Outages;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.registry.ShownAlerts;
 import io.tocsin.monitor.teams.AffectedTeams;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -72,7 +72,7 @@ public final class AlertEscalator {
         affected.changed(alertId);
         guesses.changed(alertId);
         groups.changed(alertId);
-        Life life = followRows(alerts.life(alertId), now);
+        StoredAlert life = followRows(alerts.life(alertId), now);
         paging.changed(life);
         if (life != null) {
             outages.changed(life.alert(), false);
@@ -85,7 +85,7 @@ public final class AlertEscalator {
             return false;
         }
         Alert alert = life.alert();
-        Life leader = alerts.life(life.link().leaderId());
+        StoredAlert leader = alerts.life(life.link().leaderId());
         if (leader != null && ownRows.addsStepTo(leader, life)) {
             // the leader is escalated when the rules have fired next
             shown.show(leader.alert());
@@ -104,13 +104,13 @@ public final class AlertEscalator {
     }
 
     /** The same alert with the schedule of the rows that apply to it now; null for null. */
-    private Life followRows(Life life, Instant now) {
-        Schedule schedule = life == null ? null : escalations.follow(life, now);
+    private StoredAlert followRows(StoredAlert life, Instant now) {
+        EscalationSchedule schedule = life == null ? null : escalations.follow(life, now);
         if (life == null || schedule == life.tracking().schedule()) {
             return life;
         }
         alerts.step().rescheduled(life);
-        Life following = ((Decision.Changed) alerts.decide(life, new Signal.Reschedule(schedule), now)).life();
+        StoredAlert following = ((Decision.Changed) alerts.decide(life, new Signal.Reschedule(schedule), now)).life();
         alerts.replaceAndStore(following);
         if (!Objects.equals(schedule.delayEnd(), life.tracking().schedule().delayEnd())) {
             alerts.schedule(life.alert().key(), now);
@@ -119,7 +119,9 @@ public final class AlertEscalator {
         if (news != null) {
             // only for the history: the receivers of the row are notified as their routes are new
             Decision.Changed changed = (Decision.Changed) alerts.decide(
-                    following, new Signal.Reroute(Text.cut(news, AlertRegistry.LONGEST_NEWS), Cause.DEADLINE), now);
+                    following,
+                    new Signal.Reroute(Text.cut(news, AlertRegistry.LONGEST_NEWS), TransitionCause.DEADLINE),
+                    now);
             alerts.step().planned(changed.transitions(), List.of());
             alerts.apply(changed, now);
         }
@@ -127,7 +129,7 @@ public final class AlertEscalator {
     }
 
     /** Takes the own route of a firing alert to its next level. */
-    public void reach(Life life, EscalationPlanner.Level level, Instant now) {
+    public void reach(StoredAlert life, EscalationPlanner.Level level, Instant now) {
         alerts.step().escalated(life, level);
         alerts.apply(alerts.decide(life, level.signal(), now), now);
     }

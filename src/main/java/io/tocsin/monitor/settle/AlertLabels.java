@@ -1,10 +1,8 @@
 package io.tocsin.monitor.settle;
 
 import io.tocsin.evaluate.SessionView;
+import io.tocsin.labels.LabelSets;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Because;
-import io.tocsin.model.LabelSets;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Source;
@@ -13,6 +11,8 @@ import io.tocsin.model.Trend;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.evidence.InternalFindings;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -45,14 +45,14 @@ public final class AlertLabels {
      *
      * @param before the alert before the decision; null for a new one
      */
-    Decision label(Life before, Decision decision) {
+    Decision label(StoredAlert before, Decision decision) {
         if (decision instanceof Decision.Changed changed
                 && changed.life().alert().open()) {
             return new Decision.Changed(
                     afterFindings(before, changed.life()), changed.transitions(), changed.discarded());
         }
         if (decision instanceof Decision.NothingToStore nothing) {
-            Life life = afterFindings(before, nothing.life());
+            StoredAlert life = afterFindings(before, nothing.life());
             return life == nothing.life() ? decision : new Decision.NothingToStore(life);
         }
         return decision;
@@ -62,16 +62,16 @@ public final class AlertLabels {
      * An alert about several nodes gains no labels when its list of nodes gets shorter. That list is incomplete after a restart
      * and while the nodes come back, and the alert would then pass to the team of those that happen to be on it.
      */
-    private Life afterFindings(Life before, Life life) {
+    private StoredAlert afterFindings(StoredAlert before, StoredAlert life) {
         return label(before, life, before != null && life.alert().node() == null && !isLostQuorum(life.alert()));
     }
 
     /** An open alert with the labels that its nodes have now; the same object if they are as before. */
-    Life label(Life life) {
+    StoredAlert label(StoredAlert life) {
         return label(life, life, false);
     }
 
-    private Life label(Life before, Life life, boolean gainsNone) {
+    private StoredAlert label(StoredAlert before, StoredAlert life, boolean gainsNone) {
         Alert alert = life.alert();
         // a problem that is over is no news for another team
         if (life.tracking().clearSince() != null || InternalFindings.isInternal(alert) || Rules.wasSent(alert)) {
@@ -133,9 +133,9 @@ public final class AlertLabels {
     }
 
     /** Adds the labels of the series of a trend, and removes those that a finding has copied from its silent node. */
-    private Map<String, String> ownLabels(Life life, Map<String, String> found) {
+    private Map<String, String> ownLabels(StoredAlert life, Map<String, String> found) {
         Map<String, String> own = found;
-        for (Because because : life.because()) {
+        for (StoredFinding because : life.because()) {
             for (Object fact : because.facts()) {
                 if (fact instanceof Trend trend
                         && trend.subject().equals(life.alert().subject())) {

@@ -4,13 +4,9 @@ import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.Transition;
 import io.tocsin.monitor.alert.CauseChain;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.alert.Decision;
@@ -25,6 +21,10 @@ import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.registry.ShownAlerts;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -72,14 +72,14 @@ public final class AlertSuppressor implements AlertFollower {
     }
 
     /** Puts silences in force, and suppresses and releases the open alerts accordingly. */
-    public void useSilences(SilenceIndex other, Cause cause, Instant now) {
+    public void useSilences(SilenceIndex other, TransitionCause cause, Instant now) {
         suppressions.useSilences(other, now);
-        List<Life> open = new ArrayList<>(alerts.openLives());
+        List<StoredAlert> open = new ArrayList<>(alerts.openLives());
         // whether a cause may hold back an alert of Prometheus depends on what holds back that cause, so this is
         // settled first
         open.sort(Comparator.comparing(
                 life -> CauseLinks.isFromPrometheus(life) && life.alert().suppression() == null));
-        for (Life life : open) {
+        for (StoredAlert life : open) {
             if (suppress(life.alert().key(), cause, now)) {
                 escalator.escalate(life.alert().id(), now, false);
                 if (SeveralNodes.isAboutSeveral(life.alert())) {
@@ -99,20 +99,20 @@ public final class AlertSuppressor implements AlertFollower {
     void runDeadlines(Instant now) {
         Instant nextSilence = suppressions.nextSilence();
         if (nextSilence != null && !nextSilence.isAfter(now)) {
-            useSilences(suppressions.silences(), Cause.DEADLINE, now);
+            useSilences(suppressions.silences(), TransitionCause.DEADLINE, now);
         }
-        expiry.due(now).forEach(id -> inhibitionChanged(id, Cause.DEADLINE, now));
+        expiry.due(now).forEach(id -> inhibitionChanged(id, TransitionCause.DEADLINE, now));
     }
 
     /** A target that another cause still suppresses does not change, but its team may have to be notified of that cause now. */
-    private void inhibitionChanged(String targetId, Cause cause, Instant now) {
+    private void inhibitionChanged(String targetId, TransitionCause cause, Instant now) {
         causesChanged(targetId, cause, now);
         escalator.escalate(targetId, now, false);
     }
 
     /** Compares an alert that has just changed, and its consequences, with silences and causes. */
     @Override
-    public void changed(Decision.Changed changed, Life stored, Cause cause, Instant now) {
+    public void changed(Decision.Changed changed, StoredAlert stored, TransitionCause cause, Instant now) {
         Alert alert = changed.life().alert();
         AlertKey key = alert.key();
         if (!changed.transitions().isEmpty()) {
@@ -138,14 +138,14 @@ public final class AlertSuppressor implements AlertFollower {
      * Has the alerts that a cause holds compared with it if it counts as recovered, which no transition says. That happens in the next
      * round, as the reading that has ended the outage may end them in this one.
      */
-    private void reviewIfRecovered(Life cause, Set<String> seen, Instant now) {
+    private void reviewIfRecovered(StoredAlert cause, Set<String> seen, Instant now) {
         String causeId = cause.alert().id();
         if (session.concluded().consequences(causeId).isEmpty()
                 || !seen.add(causeId)
                 || flapping.recoveredSince(cause, now) == null) {
             return;
         }
-        for (Life life : consequences(causeId)) {
+        for (StoredAlert life : consequences(causeId)) {
             Alert alert = life.alert();
             if (life.tracking().clearSince() != null) {
                 reviewIfRecovered(life, seen, now);
@@ -170,7 +170,7 @@ public final class AlertSuppressor implements AlertFollower {
     }
 
     /** The open alerts that rules name as consequences of one, in the order of their ids. */
-    private List<Life> consequences(String causeId) {
+    private List<StoredAlert> consequences(String causeId) {
         return session.concluded().consequences(causeId).stream()
                 .sorted()
                 .map(alerts::life)
@@ -179,7 +179,7 @@ public final class AlertSuppressor implements AlertFollower {
     }
 
     /** Compares an alert with silences, and then its consequences, which it may hide no longer. */
-    public void nodesChanged(Life life, Cause cause, Instant now) {
+    public void nodesChanged(StoredAlert life, TransitionCause cause, Instant now) {
         String id = life.alert().id();
         if (suppress(life.alert().key(), cause, now)) {
             escalator.escalate(id, now, false);
@@ -197,18 +197,18 @@ public final class AlertSuppressor implements AlertFollower {
 
     /** Compares the consequences of an alert with it, as a response to it may not cover all of them. */
     public void coverageChanged(String causeId, Instant now) {
-        consequences(causeId).forEach(life -> causesChanged(life.alert().id(), Cause.COMMAND, now));
+        consequences(causeId).forEach(life -> causesChanged(life.alert().id(), TransitionCause.COMMAND, now));
         // the response also has to cover what lies below a rack or an outage that the alert holds back
         consequences(causeId).stream()
                 .filter(life -> life.alert().node() == null)
                 .flatMap(life -> consequences(life.alert().id()).stream())
-                .forEach(life -> causesChanged(life.alert().id(), Cause.COMMAND, now));
+                .forEach(life -> causesChanged(life.alert().id(), TransitionCause.COMMAND, now));
     }
 
     /** Compares an alert with what the rules say of its causes; returns whether it is suppressed in another way now. */
-    boolean causesChanged(String alertId, Cause cause, Instant now) {
+    boolean causesChanged(String alertId, TransitionCause cause, Instant now) {
         suppressions.useCauses();
-        Life life = alerts.life(alertId);
+        StoredAlert life = alerts.life(alertId);
         return life != null
                 && (life.alert().suppression() != null
                         || !session.concluded().causes(alertId).isEmpty())
@@ -216,13 +216,13 @@ public final class AlertSuppressor implements AlertFollower {
     }
 
     /** Compares an alert with silences and causes; returns whether it is suppressed in another way now. */
-    boolean suppress(AlertKey key, Cause cause, Instant now) {
+    boolean suppress(AlertKey key, TransitionCause cause, Instant now) {
         return suppress(key, cause, false, now);
     }
 
     /** The same, with its likely causes if the rules have settled. */
-    boolean suppress(AlertKey key, Cause cause, boolean settled, Instant now) {
-        Life life = alerts.life(key);
+    boolean suppress(AlertKey key, TransitionCause cause, boolean settled, Instant now) {
+        StoredAlert life = alerts.life(key);
         if (life == null || life.alert().state() == AlertState.PENDING) {
             return false;
         }
@@ -266,13 +266,13 @@ public final class AlertSuppressor implements AlertFollower {
      * Whether an inhibition has begun for an alert that was notified already. Its source is announced like any other alert, so it
      * must take over neither the messages nor the incident of its target.
      */
-    private boolean isInhibitedLate(Life target, Suppression suppression) {
+    private boolean isInhibitedLate(StoredAlert target, Suppression suppression) {
         return !target.tracking().heard().isEmpty()
                 && session.concluded().inhibits(suppression.id(), target.alert().id());
     }
 
     /** Compares the alerts of Prometheus below one with their causes, as another alert stands at the top of their chain now. */
-    private void reconsiderChain(String causeId, Cause cause, Set<String> seen, Instant now) {
+    private void reconsiderChain(String causeId, TransitionCause cause, Set<String> seen, Instant now) {
         for (String id : new TreeSet<>(session.concluded().consequences(causeId))) {
             if (seen.add(id)) {
                 if (CauseLinks.isFromPrometheus(alerts.life(id))) {

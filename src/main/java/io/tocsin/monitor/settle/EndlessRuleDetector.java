@@ -2,9 +2,9 @@ package io.tocsin.monitor.settle;
 
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.tracking.StoredAlert;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -82,7 +82,7 @@ final class EndlessRuleDetector {
     }
 
     private String escalationRule(String alertId) {
-        Life life = alerts.life(alertId);
+        StoredAlert life = alerts.life(alertId);
         return life == null ? null : session.concluded().escalationRule(life.alert());
     }
 

@@ -4,13 +4,13 @@ import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.ExternalAlert;
-import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
-import io.tocsin.model.Standing;
 import io.tocsin.monitor.earlier.LegacySubject;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.StoredAlert;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -45,7 +45,7 @@ public final class FormerSubjects {
     }
 
     private void continueFormer(AlertKey key) {
-        for (Standing one : evidence.standing(key)) {
+        for (ActiveFinding one : evidence.standing(key)) {
             for (Object fact : one.facts()) {
                 if (continueFormer(key, LegacySubject.of(fact), fact)) {
                     return;
@@ -74,7 +74,7 @@ public final class FormerSubjects {
     }
 
     private boolean rename(AlertKey former, AlertKey key, Object fact) {
-        Life life = alerts.mutedOrOpen(former);
+        StoredAlert life = alerts.mutedOrOpen(former);
         if (life == null || life.because().stream().noneMatch(because -> LegacySubject.reads(because, fact))) {
             return false;
         }
@@ -82,7 +82,7 @@ public final class FormerSubjects {
         Alert alert = fact instanceof ExternalAlert one && one.failedNode() != null
                 ? life.alert().under(key, one.failedNode())
                 : life.alert().under(key);
-        alerts.move(former, new Life(alert, life.tracking(), LegacySubject.withoutTrends(life, fact)));
+        alerts.move(former, new StoredAlert(alert, life.tracking(), LegacySubject.withoutTrends(life, fact)));
         return true;
     }
 }

@@ -1,8 +1,6 @@
 package io.tocsin.monitor.settle;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Cause;
-import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.evidence.AlertEvidence;
 import io.tocsin.monitor.evidence.InternalFindings;
@@ -11,6 +9,8 @@ import io.tocsin.monitor.likely.AlertGroups;
 import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.registry.ClusterCounters;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.List;
 
@@ -49,23 +49,23 @@ public final class GuardReleases implements AlertFollower {
     }
 
     @Override
-    public void replaced(Life before, Life after) {
+    public void replaced(StoredAlert before, StoredAlert after) {
         isOutdated |= after == null && before != null && before.link().released();
     }
 
     /** Releases what is overdue; returns whether the rules have to fire. */
     boolean update(Instant now) {
-        for (Life overdue : guard.overdue(now)) {
-            Life life = alerts.life(overdue.alert().id());
+        for (StoredAlert overdue : guard.overdue(now)) {
+            StoredAlert life = alerts.life(overdue.alert().id());
             String why = "Tocsin held this alert back for " + Text.duration(PageGuard.PATIENCE) + " without a reason ("
                     + excuse(life) + ")";
             alerts.replaceAndStore(life.with(life.link().asReleased()));
-            suppressor.suppress(life.alert().key(), Cause.DEADLINE, now);
+            suppressor.suppress(life.alert().key(), TransitionCause.DEADLINE, now);
             groups.release(
                     alerts.life(life.alert().id()),
                     Text.cut(why, AlertRegistry.LONGEST_NEWS),
                     true,
-                    Cause.DEADLINE,
+                    TransitionCause.DEADLINE,
                     now);
             counters.countGuardRelease();
             isOutdated = true;
@@ -77,7 +77,7 @@ public final class GuardReleases implements AlertFollower {
         return reports;
     }
 
-    private static String excuse(Life life) {
+    private static String excuse(StoredAlert life) {
         if (!life.phase().mayNotify()) {
             return life.alert().suppression().text();
         }
@@ -91,8 +91,8 @@ public final class GuardReleases implements AlertFollower {
         isOutdated = false;
         List<Alert> released = alerts.openLives().stream()
                 .filter(life -> life.link().released())
-                .sorted(Life.OLDEST_FIRST)
-                .map(Life::alert)
+                .sorted(StoredAlert.OLDEST_FIRST)
+                .map(StoredAlert::alert)
                 .toList();
         evidence.report(InternalFindings.PAGE_HELD_BACK, cluster, InternalFindings.pageHeldBack(cluster, released));
     }

@@ -1,11 +1,11 @@
 package io.tocsin.monitor.settle;
 
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Cause;
 import io.tocsin.monitor.causes.GuessAgenda;
 import io.tocsin.monitor.likely.AlertGroups;
 import io.tocsin.monitor.likely.GroupAgenda;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class GuessReview {
     }
 
     /** Returns the ids of the alerts that have begun or ceased to wait. The rules have to fire if there are any. */
-    List<String> updateWaits(Cause trigger, Instant now) {
+    List<String> updateWaits(TransitionCause trigger, Instant now) {
         return waits.drain().stream()
                 .filter(id -> suppressor.suppress(alerts.life(id).alert().key(), trigger, true, now))
                 .toList();
@@ -48,7 +48,7 @@ public final class GuessReview {
     }
 
     /** Returns whether any alert has joined or left a group, or has changed in one. The rules have to fire then. */
-    boolean updateGroups(Cause trigger, Instant now) {
+    boolean updateGroups(TransitionCause trigger, Instant now) {
         List<String> changed = groups.update(trigger, now);
         changed.forEach(id -> escalator.escalate(id, now, false));
         return !changed.isEmpty();

@@ -2,15 +2,15 @@ package io.tocsin.monitor.settle;
 
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Because;
-import io.tocsin.model.Cause;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.FailedNode;
-import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -62,8 +62,8 @@ public final class NodeFailures {
     boolean handOver(Collection<AlertKey> keys, Instant now) {
         boolean removed = false;
         for (AlertKey key : session.view().hasFailedNodes() ? keys : List.<AlertKey>of()) {
-            List<Standing> findings = session.view().findings(key);
-            for (Standing one : findings) {
+            List<ActiveFinding> findings = session.view().findings(key);
+            for (ActiveFinding one : findings) {
                 ExternalAlert outdated = outdated(one.facts());
                 if (outdated != null
                         && session.view().lookup().contains(outdated.key())
@@ -80,13 +80,13 @@ public final class NodeFailures {
     }
 
     /** Whether something besides the sender's messages gives the alert a severity, or has done so until now. */
-    private boolean hasOtherReason(AlertKey key, List<Standing> findings, Severity severity) {
-        Life life = alerts.life(key);
-        return findings.stream().map(Standing::because).anyMatch(one -> isOtherReason(one, severity))
+    private boolean hasOtherReason(AlertKey key, List<ActiveFinding> findings, Severity severity) {
+        StoredAlert life = alerts.life(key);
+        return findings.stream().map(ActiveFinding::because).anyMatch(one -> isOtherReason(one, severity))
                 || life != null && life.because().stream().anyMatch(one -> isOtherReason(one, severity));
     }
 
-    private static boolean isOtherReason(Because because, Severity severity) {
+    private static boolean isOtherReason(StoredFinding because, Severity severity) {
         return because.severity().compareTo(severity) >= 0
                 && because.facts().stream()
                         .noneMatch(fact -> fact instanceof ExternalAlert alert && alert.failedNode() != null);
@@ -105,10 +105,10 @@ public final class NodeFailures {
 
     private void endAlertsOn(ExternalAlert earlier, Instant now) {
         String because = earlier.failedNode() + " came back and has failed again, which is a new alert";
-        alerts.end(life -> isOnlyOn(earlier.key(), life), new Signal.Gone(Cause.READING, because, null), now);
+        alerts.end(life -> isOnlyOn(earlier.key(), life), new Signal.Gone(TransitionCause.READING, because, null), now);
     }
 
-    private static boolean isOnlyOn(String series, Life life) {
+    private static boolean isOnlyOn(String series, StoredAlert life) {
         return !life.because().isEmpty() && life.because().stream().allMatch(because -> because.reads(series));
     }
 }

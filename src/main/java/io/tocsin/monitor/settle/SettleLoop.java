@@ -3,7 +3,6 @@ package io.tocsin.monitor.settle;
 import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Cause;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Head;
 import io.tocsin.monitor.evidence.AlertEvidence;
@@ -14,6 +13,7 @@ import io.tocsin.monitor.recovery.RecoveryPlanner;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.registry.ClusterCounters;
 import io.tocsin.monitor.teams.AffectedTeams;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -111,7 +111,7 @@ public final class SettleLoop {
 
     /** What one call of {@link #settle} carries from pass to pass. */
     private final class Run {
-        final Cause trigger;
+        final TransitionCause trigger;
         final Instant now;
         final EndlessRuleDetector endlessRules = new EndlessRuleDetector(session.view(), evidence, alerts);
 
@@ -121,7 +121,7 @@ public final class SettleLoop {
         final Set<String> changedAlerts = new LinkedHashSet<>();
 
         /** The trigger, until a rule is quarantined. What the rules lose after that is no evidence. */
-        Cause cause;
+        TransitionCause cause;
 
         /** How often the alerts have settled. */
         int teamRounds;
@@ -129,7 +129,7 @@ public final class SettleLoop {
         /** How often likely causes have changed alerts. */
         int guessRounds;
 
-        Run(Cause trigger, Instant now) {
+        Run(TransitionCause trigger, Instant now) {
             this.trigger = trigger;
             this.cause = trigger;
             this.now = now;
@@ -137,7 +137,7 @@ public final class SettleLoop {
 
         void quarantine(RuleFault fault) {
             SettleLoop.this.quarantine(fault);
-            cause = trigger == Cause.RULES ? trigger : Cause.RESTORE;
+            cause = trigger == TransitionCause.RULES ? trigger : TransitionCause.RESTORE;
         }
     }
 
@@ -146,7 +146,7 @@ public final class SettleLoop {
      *
      * @param trigger what made the rules run; every transition carries it
      */
-    public void settle(Cause trigger, Instant now) {
+    public void settle(TransitionCause trigger, Instant now) {
         Run run = new Run(trigger, now);
         outages.followRules(now);
         int next = 0;
@@ -221,9 +221,11 @@ public final class SettleLoop {
             return false;
         }
         // time passed, or a rule was quarantined while readings came in: if they are fresh, they are evidence
-        boolean evident = run.cause == Cause.EXPIRY || run.cause != run.trigger && run.trigger == Cause.READING;
+        boolean evident = run.cause == TransitionCause.EXPIRY
+                || run.cause != run.trigger && run.trigger == TransitionCause.READING;
         for (AlertKey key : run.changedKeys) {
-            assessor.reassess(key, evident && alerts.onFreshReadings(key) ? Cause.READING : run.cause, run.now);
+            assessor.reassess(
+                    key, evident && alerts.onFreshReadings(key) ? TransitionCause.READING : run.cause, run.now);
         }
         guesses.readingsArrived(run.changedKeys);
         for (String id : run.changedAlerts) {

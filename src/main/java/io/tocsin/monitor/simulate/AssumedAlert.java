@@ -1,14 +1,14 @@
 package io.tocsin.monitor.simulate;
 
+import io.tocsin.labels.LabelMapping;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Head;
-import io.tocsin.model.LabelMapping;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeParser;
 import io.tocsin.model.UnknownImpact;
+import io.tocsin.platform.time.TimeParser;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;

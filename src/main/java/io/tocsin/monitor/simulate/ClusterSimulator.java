@@ -5,14 +5,14 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.Finding;
-import io.tocsin.model.Life;
 import io.tocsin.model.RuleRef;
-import io.tocsin.model.Standing;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.store.ClusterSnapshot;
 import io.tocsin.store.StoredForm;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -72,7 +72,11 @@ public final class ClusterSimulator implements AutoCloseable {
      * @param resumed what a recorded monitor knew beyond what is stored; null to begin as after a restart
      */
     public void open(
-            RuleSet under, MonitorSettings settings, Predicate<Life> rulesChanged, ResumePoint resumed, Instant at) {
+            RuleSet under,
+            MonitorSettings settings,
+            Predicate<StoredAlert> rulesChanged,
+            ResumePoint resumed,
+            Instant at) {
         close();
         rules = under;
         monitor = new ClusterMonitor(rules, settings, StoredForm.of(store.snapshot()), rulesChanged, resumed, at);
@@ -86,7 +90,7 @@ public final class ClusterSimulator implements AutoCloseable {
 
     /** Raises the alert of a finding that no rule has concluded. */
     public void assume(Finding finding, Instant at) {
-        monitor.assume(new Standing(finding, ASSUMED, List.of(), 0), at);
+        monitor.assume(new ActiveFinding(finding, ASSUMED, List.of(), 0), at);
     }
 
     /** The monitor; null while it is closed. */

@@ -1,6 +1,6 @@
 package io.tocsin.monitor.simulate;
 
-import io.tocsin.model.Notification;
+import io.tocsin.tracking.Notification;
 import java.time.Instant;
 
 /**

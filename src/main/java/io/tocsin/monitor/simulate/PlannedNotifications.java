@@ -1,10 +1,9 @@
 package io.tocsin.monitor.simulate;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Suppression;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 
 /** Decides what the list {@code notifications} of scenarios and replays holds. Users' scenarios count its items, so its meaning is fixed. */
 public final class PlannedNotifications {
@@ -19,6 +18,6 @@ public final class PlannedNotifications {
                 ? one.change() == ChangeKind.RESOLVED
                         && one.stateDetail() != null
                         && one.stateDetail().endsWith(DeliveryPlan.OFF_DUTY)
-                : !Suppression.isSilenceNotice(one);
+                : !one.isSilenceNotice();
     }
 }

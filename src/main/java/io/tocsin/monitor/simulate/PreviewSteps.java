@@ -3,14 +3,14 @@ package io.tocsin.monitor.simulate;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -255,7 +255,7 @@ final class PreviewSteps {
         }
 
         private JsonObject to(Named named) {
-            Life consequence =
+            StoredAlert consequence =
                     named.alertId.equals(alert.id()) ? null : monitor.registry().life(named.alertId);
             Alert routed = consequence == null ? alert : consequence.alert();
             Set<String> behind = recipients.of(routed, List.of(named.name), now).keySet();

@@ -1,14 +1,14 @@
 package io.tocsin.monitor.simulate;
 
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.store.outbox.DeliveryPlan;
 import io.tocsin.store.outbox.DeliveryQueue;
 import io.tocsin.store.outbox.DeliveryTraits;
 import io.tocsin.store.outbox.OutageMessage;
 import io.tocsin.store.outbox.Outcome;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ public final class SimulatedDispatcher {
     private static final int ALL = Integer.MAX_VALUE;
 
     private final String receiver;
-    private final Function<String, Life> stored;
+    private final Function<String, StoredAlert> stored;
     private final DeliveryQueue queue = new DeliveryQueue(ALL);
 
     /** The progress of the accepted notifications of each alert, newest first. */
@@ -40,7 +40,7 @@ public final class SimulatedDispatcher {
      *
      * @param stored an alert as it was committed last, by id; may give null for one that has ended
      */
-    public SimulatedDispatcher(String receiver, OutputSettings outputs, Function<String, Life> stored) {
+    public SimulatedDispatcher(String receiver, OutputSettings outputs, Function<String, StoredAlert> stored) {
         this.receiver = receiver;
         this.stored = stored;
         use(outputs);
@@ -96,7 +96,7 @@ public final class SimulatedDispatcher {
                 .orElse(one);
     }
 
-    private Optional<Life> open(String alertId) {
+    private Optional<StoredAlert> open(String alertId) {
         return Optional.ofNullable(stored.apply(alertId))
                 .filter(life -> life.alert().open());
     }

@@ -1,10 +1,10 @@
 package io.tocsin.monitor.simulate;
 
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 public final class SimulatedOutbox {
     private final Consumer<List<Delivery>> listener;
     private final Map<String, SimulatedDispatcher> dispatchers = new TreeMap<>();
-    private final Map<String, Life> open = new HashMap<>();
+    private final Map<String, StoredAlert> open = new HashMap<>();
     private OutputSettings outputs = OutputSettings.NONE;
     private Instant now = Instant.MIN;
 

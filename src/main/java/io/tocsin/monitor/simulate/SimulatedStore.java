@@ -5,12 +5,12 @@ import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Change;
-import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
 import io.tocsin.model.Reading;
-import io.tocsin.model.SeenSource;
+import io.tocsin.sources.SeenSource;
 import io.tocsin.store.ClusterSnapshot;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -27,12 +27,12 @@ import java.util.stream.Stream;
 /** Keeps in memory what a monitor of one cluster needs to be restored, and nothing else of its transactions. */
 public final class SimulatedStore {
 
-    private final Map<String, Life> open = new HashMap<>();
-    private final Map<String, Life> muted = new HashMap<>();
-    private final Map<String, Life> unreported = new HashMap<>();
-    private final Map<String, Life> recovered = new LinkedHashMap<>();
-    private final Map<AlertKey, Life> interrupted = new LinkedHashMap<>();
-    private final Map<AlertKey, Life> outages = BoundedMap.lastAdded(ClusterSnapshot.MAX_OUTAGES);
+    private final Map<String, StoredAlert> open = new HashMap<>();
+    private final Map<String, StoredAlert> muted = new HashMap<>();
+    private final Map<String, StoredAlert> unreported = new HashMap<>();
+    private final Map<String, StoredAlert> recovered = new LinkedHashMap<>();
+    private final Map<AlertKey, StoredAlert> interrupted = new LinkedHashMap<>();
+    private final Map<AlertKey, StoredAlert> outages = BoundedMap.lastAdded(ClusterSnapshot.MAX_OUTAGES);
     private final Map<AlertKey, Long> lives = new HashMap<>();
     private final Map<String, SeenSource> sources = new TreeMap<>();
     private final Map<String, Reading> readings = new LinkedHashMap<>();
@@ -99,7 +99,7 @@ public final class SimulatedStore {
     }
 
     private void commit(Transaction.Change change) {
-        Life life = change.life();
+        StoredAlert life = change.life();
         Alert alert = life.alert();
         if (!change.discarded() && alert.open()) {
             open.put(alert.id(), life);
@@ -137,7 +137,7 @@ public final class SimulatedStore {
         }
     }
 
-    private void keepInterruption(Life life) {
+    private void keepInterruption(StoredAlert life) {
         Alert alert = life.alert();
         // an earlier alert of the key is stored once more when its maintenance is reported
         if (life.tracking().life() < lives.get(alert.key())) {
@@ -152,12 +152,12 @@ public final class SimulatedStore {
         }
     }
 
-    private static boolean outlastsTheGap(Life life) {
+    private static boolean outlastsTheGap(StoredAlert life) {
         return !life.alert().open() && Outage.isAbout(life.alert()) || life.hasEndedUnderAResponse();
     }
 
     private void forgetInterruptionsOverAt(Instant now) {
-        Iterator<Life> oldest = interrupted.values().iterator();
+        Iterator<StoredAlert> oldest = interrupted.values().iterator();
         while (oldest.hasNext() && !oldest.next().mayBeContinued(now)) {
             oldest.remove();
         }
@@ -174,7 +174,7 @@ public final class SimulatedStore {
                         alert.resolution().at()));
         return new ClusterSnapshot(
                 epoch,
-                open.values().stream().sorted(Life.OLDEST_FIRST).toList(),
+                open.values().stream().sorted(StoredAlert.OLDEST_FIRST).toList(),
                 lives,
                 List.copyOf(sources.values()),
                 Stream.concat(firedBefore.stream(), firedSince)
@@ -182,12 +182,12 @@ public final class SimulatedStore {
                         .toList(),
                 muted.values().stream()
                         .sorted(Comparator.comparing(
-                                        (Life life) -> life.tracking().life())
+                                        (StoredAlert life) -> life.tracking().life())
                                 .thenComparing(life -> life.alert().id()))
                         .toList(),
                 List.copyOf(recovered.values()),
                 lifeFloor,
-                unreported.values().stream().sorted(Life.OLDEST_FIRST).toList(),
+                unreported.values().stream().sorted(StoredAlert.OLDEST_FIRST).toList(),
                 state,
                 Stream.concat(interrupted.values().stream(), outages.values().stream())
                         .toList(),

@@ -1,17 +1,17 @@
 package io.tocsin.monitor.teams;
 
 import io.tocsin.evaluate.SessionView;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Cause;
-import io.tocsin.model.Life;
 import io.tocsin.model.Route;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.escalation.EscalationPlanner;
 import io.tocsin.monitor.plan.IncidentTable;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class AffectedTeams {
 
     /** Notes that an alert, or what the rules say of it, may have changed. */
     public void changed(String alertId) {
-        Life life = alerts.life(alertId);
+        StoredAlert life = alerts.life(alertId);
         if (index.contains(alertId)
                 || !index.teams(alertId).isEmpty()
                 || life != null
@@ -67,7 +67,7 @@ public final class AffectedTeams {
     /** Has the next {@link #update} handle the causes for which a step or the end of an acknowledgement is due. */
     public void runDeadlines(Instant now) {
         for (AlertKey key : agenda.takeDue(now)) {
-            Life life = alerts.life(key);
+            StoredAlert life = alerts.life(key);
             if (life != null) {
                 agenda.review(life.alert().id());
             }
@@ -75,7 +75,7 @@ public final class AffectedTeams {
     }
 
     /** Handles what has changed; returns whether there was anything. Call it when the rules have settled, and fire them afterwards. */
-    public boolean update(Cause trigger, Instant now) {
+    public boolean update(TransitionCause trigger, Instant now) {
         if (agenda.changed().isEmpty()) {
             return false;
         }
@@ -87,7 +87,7 @@ public final class AffectedTeams {
         ids.stream().map(this::pausedCause).filter(Objects::nonNull).forEach(causes::add);
         ids.addAll(causes);
         for (String id : ids) {
-            Life life = alerts.life(id);
+            StoredAlert life = alerts.life(id);
             if (life != null
                     && (!life.tracking().affected().isEmpty()
                             || !index.teams(id).isEmpty())) {
@@ -101,8 +101,8 @@ public final class AffectedTeams {
 
     /** The id of an alert's cause if its escalation is paused, which any consequence without a team may end; otherwise null. */
     private String pausedCause(String alertId) {
-        Life life = alerts.life(alertId);
-        Life cause = life != null && Suppression.isConsequence(life.alert())
+        StoredAlert life = alerts.life(alertId);
+        StoredAlert cause = life != null && Suppression.isConsequence(life.alert())
                 ? alerts.life(life.alert().suppression().id())
                 : null;
         return cause != null && cause.alert().escalationPaused() ? cause.alert().id() : null;
@@ -110,7 +110,7 @@ public final class AffectedTeams {
 
     /** The progress of the team for which a consequence stands; null if it stands for none that waits for an answer. */
     EscalationPlanner.Progress progress(String consequenceId, Instant now) {
-        Life cause = alerts.life(index.causeOf(consequenceId));
+        StoredAlert cause = alerts.life(index.causeOf(consequenceId));
         return cause == null
                 ? null
                 : cause.tracking().affected().stream()
@@ -122,16 +122,16 @@ public final class AffectedTeams {
     }
 
     /** Whether a cause belongs to nobody and its teams are paged for all of it, so that its own route only backs them up. */
-    public boolean isLeftToTeams(Life cause) {
+    public boolean isLeftToTeams(StoredAlert cause) {
         return !cause.tracking().affected().isEmpty()
                 && updates.of(cause, session.now()).isLeftToTeams();
     }
 
     /** The routes of a cause's teams that group it with other alerts, by the receivers that they lead to. */
-    public Set<Route> grouped(Life cause, Instant now) {
+    public Set<Route> grouped(StoredAlert cause, Instant now) {
         Set<Route> routes = new HashSet<>();
         for (AffectedTeam team : cause.tracking().affected()) {
-            Life sample = team.running() ? alerts.life(team.route().consequenceId()) : null;
+            StoredAlert sample = team.running() ? alerts.life(team.route().consequenceId()) : null;
             if (sample != null) {
                 routes.addAll(recipients
                         .get()
@@ -157,7 +157,7 @@ public final class AffectedTeams {
         List<Alert> all = members.consequences.stream()
                 .map(alerts::life)
                 .filter(Objects::nonNull)
-                .map(Life::alert)
+                .map(StoredAlert::alert)
                 .toList();
         return IncidentTable.naming(cause, likely, all);
     }

@@ -1,11 +1,11 @@
 package io.tocsin.monitor.teams;
 
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Escalation;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.escalation.EscalationPlanner;
 import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,12 +27,12 @@ public final class AlertRouting {
     }
 
     /** The names that the rules and rows route an alert to, without those for which the delay of their row is not over. */
-    public Set<String> routes(Life life) {
+    public Set<String> routes(StoredAlert life) {
         return delays.routes(life);
     }
 
     /** When the delay of each row of an alert ends that holds receivers back, by the name of the row. */
-    public Map<String, Instant> delayedUntil(Life life) {
+    public Map<String, Instant> delayedUntil(StoredAlert life) {
         return delays.until(life);
     }
 
@@ -41,7 +41,7 @@ public final class AlertRouting {
      * stands for an affected team, it is the next level of that team.
      */
     public Map<Escalation, String> nextEscalations(String alertId, Instant now) {
-        Life life = alerts.life(alertId);
+        StoredAlert life = alerts.life(alertId);
         EscalationPlanner.Progress team = affected.progress(alertId, now);
         return life == null ? Map.of() : escalations.next(team == null ? escalations.of(life) : team, now);
     }
@@ -49,7 +49,7 @@ public final class AlertRouting {
     /** The names that the affected teams of an open alert are routed to, by the id of one consequence of each. */
     public Map<String, Set<String>> affectedRoutes(String causeId) {
         Map<String, Set<String>> routes = new LinkedHashMap<>();
-        Life cause = alerts.life(causeId);
+        StoredAlert cause = alerts.life(causeId);
         for (AffectedTeam team :
                 cause == null ? List.<AffectedTeam>of() : cause.tracking().affected()) {
             if (team.running()) {

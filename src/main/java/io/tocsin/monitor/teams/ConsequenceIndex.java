@@ -5,13 +5,8 @@ import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.Ack;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Episode;
-import io.tocsin.model.Life;
-import io.tocsin.model.OutageResponse;
-import io.tocsin.model.Schedule;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.escalation.AnswerSource;
@@ -20,6 +15,11 @@ import io.tocsin.monitor.escalation.StepProgress;
 import io.tocsin.monitor.registry.ShownAlerts;
 import io.tocsin.monitor.registry.StepBuilder;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.Episode;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.OutageResponse;
+import io.tocsin.tracking.StoredAlert;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,7 +50,7 @@ public final class ConsequenceIndex {
     private static final int LONGEST_CHAIN = 16;
 
     private final SessionView session;
-    private final Function<String, Life> open;
+    private final Function<String, StoredAlert> open;
     private final Predicate<Alert> hiddenForEverybody;
     private final RowDelays delays;
     private final ShownAlerts shown;
@@ -106,7 +106,7 @@ public final class ConsequenceIndex {
     /** @param open an open alert by its id; null if there is none */
     public ConsequenceIndex(
             SessionView session,
-            Function<String, Life> open,
+            Function<String, StoredAlert> open,
             Predicate<Alert> hiddenForEverybody,
             RowDelays delays,
             ShownAlerts shown,
@@ -153,7 +153,7 @@ public final class ConsequenceIndex {
     boolean resetOutdatedSamples(Collection<String> alertIds) {
         boolean any = false;
         for (String id : alertIds) {
-            Life life = shown.isAtTeamLevel(id) ? open.apply(id) : null;
+            StoredAlert life = shown.isAtTeamLevel(id) ? open.apply(id) : null;
             if (life != null && (!basis(life).equals(places.get(id).basis) || hasOtherSteps(id))) {
                 any |= show(id, 0);
             }
@@ -228,7 +228,7 @@ public final class ConsequenceIndex {
     private void passStoredStepsOn(String id, Place place, StepBuilder step) {
         boolean isUnannounced =
                 open.apply(place.causeId).tracking().heard().stream().allMatch(RowRouting.LOG::equals);
-        Life cause = directCause(open.apply(id));
+        StoredAlert cause = directCause(open.apply(id));
         for (int links = 0; links < LONGEST_CHAIN && !cause.alert().id().equals(place.causeId); links++) {
             for (AffectedTeam former : cause.tracking().affected()) {
                 if (former.key().equals(place.team.key)) {
@@ -271,8 +271,8 @@ public final class ConsequenceIndex {
     }
 
     private Place place(String id, Place before) {
-        Life life = open.apply(id);
-        Life cause = life == null ? null : topCause(life);
+        StoredAlert life = open.apply(id);
+        StoredAlert cause = life == null ? null : topCause(life);
         if (cause == null) {
             return null;
         }
@@ -299,7 +299,7 @@ public final class ConsequenceIndex {
     }
 
     /** An empty team with the route of a consequence that the rules see at level 0. */
-    private Team teamFor(Life life) {
+    private Team teamFor(StoredAlert life) {
         Alert alert = life.alert();
         AlertConclusions concluded = session.concluded();
         Set<String> first = firstEscalation(alert);
@@ -332,7 +332,7 @@ public final class ConsequenceIndex {
     }
 
     /** The acknowledgements of a cause's teams that may hold for a further consequence, as it would reach their people. */
-    public Set<Ack> acksFor(Life cause, Life further) {
+    public Set<Ack> acksFor(StoredAlert cause, StoredAlert further) {
         OutageResponse.Routing routing = routing(further.alert());
         Set<String> names = new HashSet<>(routing.receivers());
         names.addAll(routing.escalatedTo());
@@ -353,11 +353,11 @@ public final class ConsequenceIndex {
                 .toList();
     }
 
-    private List<Object> basis(Life life) {
+    private List<Object> basis(StoredAlert life) {
         Alert alert = life.alert();
         return List.of(
                 life.tracking().schedule().rows().stream()
-                        .filter(Schedule.Row::waits)
+                        .filter(EscalationSchedule.Row::waits)
                         .count(),
                 rowKeys(alert),
                 alert.severity(),
@@ -368,9 +368,9 @@ public final class ConsequenceIndex {
     }
 
     /** The cause whose messages stand for an alert; null if it has none, or a rule suppresses it for everybody. */
-    private Life topCause(Life life) {
-        Life top = null;
-        Life next = directCause(life);
+    private StoredAlert topCause(StoredAlert life) {
+        StoredAlert top = null;
+        StoredAlert next = directCause(life);
         for (int links = 0; next != null && links < LONGEST_CHAIN; links++) {
             top = next;
             next = directCause(top);
@@ -378,7 +378,7 @@ public final class ConsequenceIndex {
         return top;
     }
 
-    private Life directCause(Life life) {
+    private StoredAlert directCause(StoredAlert life) {
         Alert alert = life.alert();
         return Suppression.isConsequence(alert) && !hiddenForEverybody.test(alert)
                 ? open.apply(alert.suppression().id())
@@ -397,7 +397,7 @@ public final class ConsequenceIndex {
      *
      * @param preferred the id of the one that did so until now; may be null
      */
-    Life sample(Team team, String preferred) {
+    StoredAlert sample(Team team, String preferred) {
         String kept = team.sample == null ? preferred : team.sample;
         String found = kept != null && team.consequences.contains(kept) && isPresent(kept)
                 ? kept

@@ -1,15 +1,15 @@
 package io.tocsin.monitor.teams;
 
 import io.tocsin.evaluate.routes.RowTarget;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Episode;
-import io.tocsin.model.Life;
-import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.escalation.EscalationPlanner;
 import io.tocsin.monitor.escalation.StepProgress;
 import io.tocsin.monitor.registry.AlertRegistry;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.Episode;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,7 +39,7 @@ import java.util.Set;
  * times even then.
  */
 record RunningSteps(
-        AlertRegistry alerts, ConsequenceIndex index, EscalationPlanner escalations, Life cause, Instant now) {
+        AlertRegistry alerts, ConsequenceIndex index, EscalationPlanner escalations, StoredAlert cause, Instant now) {
 
     /** A team that has not been running under this cause. It may have had another key, as when hours have ended between two returns. */
     AffectedTeam begin(ConsequenceIndex.Team members, AffectedTeam.TeamRoute route) {
@@ -81,26 +81,26 @@ record RunningSteps(
      * A team that begins only now because a rule has concluded a step for its consequence. The step counts from when the cause began to stand
      * for that one, and repeats nothing if it was concluded before.
      */
-    AffectedTeam withLateSteps(AffectedTeam team, Life sample, List<RowTarget> steps) {
+    AffectedTeam withLateSteps(AffectedTeam team, StoredAlert sample, List<RowTarget> steps) {
         if (steps.isEmpty()) {
             return team;
         }
         Instant since = Collections.max(List.of(sample.alert().suppression().since(), origin(sample), origin(cause)));
-        List<Schedule.Row> rows = new ArrayList<>(team.schedule().rows());
+        List<EscalationSchedule.Row> rows = new ArrayList<>(team.schedule().rows());
         for (RowTarget step : steps) {
             if (since.isBefore(now) && team.schedule().row(step.key()) == null) {
                 rows.add(cause.tracking().affected().stream()
                         .map(earlier -> earlier.schedule().row(step.key()))
                         .filter(row -> row != null && !row.since().isBefore(since))
-                        .max(Comparator.comparing(Schedule.Row::doneMillis))
-                        .orElse(new Schedule.Row(
-                                step.key(), step.names(), since, Schedule.Row.NOTHING_DONE, Set.of())));
+                        .max(Comparator.comparing(EscalationSchedule.Row::doneMillis))
+                        .orElse(new EscalationSchedule.Row(
+                                step.key(), step.names(), since, EscalationSchedule.Row.NOTHING_DONE, Set.of())));
             }
         }
         return team.with(team.schedule().withRows(rows));
     }
 
-    private static Instant origin(Life life) {
+    private static Instant origin(StoredAlert life) {
         return Objects.requireNonNullElse(
                 life.tracking().schedule().origin(), life.alert().levelSince());
     }
@@ -138,7 +138,7 @@ record RunningSteps(
                     own.level() > 0 && comesAndGoes() && episode.repeats() && !hasEndedSinceItsSteps(id);
             if (!isSeen) {
                 // a row whose hours have begun again since then counts from that beginning
-                Schedule present =
+                EscalationSchedule present =
                         escalations.afterGap(own.schedule(), alerts.life(id).alert(), now);
                 progress = progress.atLeast(new StepProgress(
                         own.level(), own.levelSince(), pagesAtEachRelease ? present.withEscalated(Map.of()) : present));
@@ -155,10 +155,10 @@ record RunningSteps(
         if (!comesAndGoes() || team.ack() != null || team.route().severity() != Severity.CRITICAL) {
             return team;
         }
-        Life sample = alerts.life(team.route().consequenceId());
-        Schedule schedule = team.schedule();
+        StoredAlert sample = alerts.life(team.route().consequenceId());
+        EscalationSchedule schedule = team.schedule();
         for (RowTarget target : escalations.of(sample).rows()) {
-            Schedule.Row row = schedule.row(target.key());
+            EscalationSchedule.Row row = schedule.row(target.key());
             Set<String> taken = index.resolve(
                     sample.alert(),
                     target.steps().stream()
@@ -176,7 +176,7 @@ record RunningSteps(
 
     /** Whether the present alert of a consequence had taken a step when a cause held it back. */
     private boolean hasEscalatedByItself(String consequenceId) {
-        Life life = alerts.life(consequenceId);
+        StoredAlert life = alerts.life(consequenceId);
         return life.isInterrupted()
                 && life.tracking().episode().interruption().level() > 0
                 && !hasEndedSinceItsSteps(consequenceId);
@@ -186,8 +186,9 @@ record RunningSteps(
      * The schedule of the cause itself, in which the steps that it shares with a team count from when they began under another cause. That
      * may also be the own route of a switch or an outage which it has just begun to hold back.
      */
-    Schedule scheduleOfCause(Schedule own, ConsequenceIndex.Team members) {
-        Schedule schedule = members.inherited == null ? own : withEarlierRows(own, members.inherited, members);
+    EscalationSchedule scheduleOfCause(EscalationSchedule own, ConsequenceIndex.Team members) {
+        EscalationSchedule schedule =
+                members.inherited == null ? own : withEarlierRows(own, members.inherited, members);
         if (!own.isAtItsStart(cause.alert().level())) {
             return schedule;
         }
@@ -209,7 +210,7 @@ record RunningSteps(
 
     /** From when the default escalation of a team has counted under its former cause. */
     private Instant shippedSince(StepProgress steps, ConsequenceIndex.Team members) {
-        Life sample = alerts.life(members.consequences.first());
+        StoredAlert sample = alerts.life(members.consequences.first());
         return escalations.shippedSince(
                 new EscalationPlanner.Progress(
                         sample,
@@ -224,27 +225,28 @@ record RunningSteps(
     }
 
     /** The first level of the default escalation counts from the earlier start, if the team has that escalation too. */
-    private Schedule withEarlierLadder(Schedule own, Instant since, ConsequenceIndex.Team members) {
+    private EscalationSchedule withEarlierLadder(EscalationSchedule own, Instant since, ConsequenceIndex.Team members) {
         Instant ownSince =
                 Objects.requireNonNullElse(own.ladder().since(), cause.alert().levelSince());
         return !members.firstEscalation.isEmpty() && since.isBefore(ownSince)
-                ? own.with(new Schedule.Ladder(own.ladder().behind(), since))
+                ? own.with(new EscalationSchedule.Ladder(own.ladder().behind(), since))
                 : own;
     }
 
-    private Schedule withEarlierRows(Schedule own, StepProgress inherited, ConsequenceIndex.Team members) {
+    private EscalationSchedule withEarlierRows(
+            EscalationSchedule own, StepProgress inherited, ConsequenceIndex.Team members) {
         StepProgress running = stillRunning(inherited, members);
         return running == null
                 ? own
                 : own.withRows(own.rows().stream()
                         .map(row -> {
-                            Schedule.Row earlier = running.schedule().row(row.key());
+                            EscalationSchedule.Row earlier = running.schedule().row(row.key());
                             return earlier != null
                                             && !row.waits()
                                             && !earlier.waits()
-                                            && row.doneMillis() == Schedule.Row.NOTHING_DONE
+                                            && row.doneMillis() == EscalationSchedule.Row.NOTHING_DONE
                                             && earlier.since().isBefore(row.since())
-                                    ? new Schedule.Row(
+                                    ? new EscalationSchedule.Row(
                                             row.key(), row.names(), earlier.since(), row.doneMillis(), Set.of())
                                     : row;
                         })
@@ -298,7 +300,7 @@ record RunningSteps(
      * that was interrupted.
      */
     private boolean hasEndedSinceItsSteps(String consequenceId) {
-        Life life = alerts.life(consequenceId);
+        StoredAlert life = alerts.life(consequenceId);
         // an alert that is held back as it fires has only passed them on
         return !life.tracking()
                 .episode()
@@ -309,7 +311,7 @@ record RunningSteps(
 
     /** Null if the consequence has not escalated by itself lately. */
     private StepProgress interruptedSteps(String consequenceId) {
-        Life life = alerts.life(consequenceId);
+        StoredAlert life = alerts.life(consequenceId);
         Episode episode = life.tracking().episode();
         if (episode == null || !episode.awaitsReturn(now)) {
             return null;
@@ -336,21 +338,21 @@ record RunningSteps(
         if (steps == null || isRecent(steps) || isHalfway(steps, members)) {
             return steps;
         }
-        List<Schedule.Row> ahead = steps.schedule().rows().stream()
-                .filter(row -> row.doneMillis() == Schedule.Row.NOTHING_DONE && !row.waits())
+        List<EscalationSchedule.Row> ahead = steps.schedule().rows().stream()
+                .filter(row -> row.doneMillis() == EscalationSchedule.Row.NOTHING_DONE && !row.waits())
                 .toList();
         return ahead.isEmpty()
                 ? null
-                : new StepProgress(0, now, Schedule.from(now).withRows(ahead));
+                : new StepProgress(0, now, EscalationSchedule.from(now).withRows(ahead));
     }
 
     /** Whether a row has taken a step, and has another one that it has never taken. */
     private boolean isHalfway(StepProgress steps, ConsequenceIndex.Team members) {
         return escalations.of(alerts.life(members.consequences.first())).rows().stream()
                 .anyMatch(target -> {
-                    Schedule.Row row = steps.schedule().row(target.key());
+                    EscalationSchedule.Row row = steps.schedule().row(target.key());
                     return row != null
-                            && row.doneMillis() != Schedule.Row.NOTHING_DONE
+                            && row.doneMillis() != EscalationSchedule.Row.NOTHING_DONE
                             && target.steps().stream()
                                     .anyMatch(step -> step.after().toMillis() > row.doneMillis());
                 });

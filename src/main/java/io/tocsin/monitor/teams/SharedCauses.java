@@ -4,16 +4,16 @@ import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
-import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.escalation.RowDelays;
 import io.tocsin.monitor.plan.Audience;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
@@ -32,7 +32,7 @@ final class SharedCauses {
     private final SessionView session;
     private final ConsequenceIndex index;
     private final RowDelays delays;
-    private final Supplier<Collection<Life>> open;
+    private final Supplier<Collection<StoredAlert>> open;
     private final Supplier<Recipients> recipients;
 
     /** Who has to respond to a cause. */
@@ -49,7 +49,7 @@ final class SharedCauses {
             SessionView session,
             ConsequenceIndex index,
             RowDelays delays,
-            Supplier<Collection<Life>> open,
+            Supplier<Collection<StoredAlert>> open,
             Supplier<Recipients> recipients) {
         this.session = session;
         this.index = index;
@@ -63,7 +63,7 @@ final class SharedCauses {
      *
      * @param teams all teams of the cause, by key
      */
-    Turn turn(Life ofCause, Map<String, AffectedTeam> teams, Instant now) {
+    Turn turn(StoredAlert ofCause, Map<String, AffectedTeam> teams, Instant now) {
         Alert cause = ofCause.alert();
         if (!hasOnlyDefaultRouting(cause.id()) || hasStepOfItsOwn(cause, teams)) {
             return Turn.OWN_ROUTE;
@@ -85,7 +85,7 @@ final class SharedCauses {
         return withoutTeam(cause, teams).anyMatch(one -> !one.tracking().isNormal());
     }
 
-    private Stream<Life> withoutTeam(Alert cause, Map<String, AffectedTeam> teams) {
+    private Stream<StoredAlert> withoutTeam(Alert cause, Map<String, AffectedTeam> teams) {
         return open.get().stream().filter(life -> isCriticalConsequence(life, cause) && !hasTeam(life, teams));
     }
 
@@ -114,8 +114,8 @@ final class SharedCauses {
      * Somebody who has acknowledged a warning has not taken over the critical alert that it becomes afterwards. Neither has somebody who
      * has acknowledged while the cause had a row, as they could count on the people of that row.
      */
-    private boolean hasTakenOver(AffectedTeam team, Life cause) {
-        Schedule.Rise rise = cause.tracking().schedule().rise();
+    private boolean hasTakenOver(AffectedTeam team, StoredAlert cause) {
+        EscalationSchedule.Rise rise = cause.tracking().schedule().rise();
         return team.hasOwnAck()
                 && hadNoRowSince(cause.tracking().schedule(), team.ack().at())
                 && isExpectedToRespond(team, cause.alert())
@@ -123,7 +123,7 @@ final class SharedCauses {
     }
 
     /** The schedule still has a row that has ended in this very step. */
-    private static boolean hadNoRowSince(Schedule schedule, Instant at) {
+    private static boolean hadNoRowSince(EscalationSchedule schedule, Instant at) {
         Instant ended = schedule.ends().last();
         return schedule.tableRows().isEmpty() && (ended == null || !at.isBefore(ended));
     }
@@ -159,7 +159,7 @@ final class SharedCauses {
         return isAsSevere(team, cause) || team.route().receivers().stream().anyMatch(recipients.get()::isOnCall);
     }
 
-    private boolean isCriticalConsequence(Life life, Alert cause) {
+    private boolean isCriticalConsequence(StoredAlert life, Alert cause) {
         Alert alert = life.alert();
         return Suppression.isConsequence(alert)
                 && alert.severity() == Severity.CRITICAL
@@ -169,7 +169,7 @@ final class SharedCauses {
     }
 
     /** A consequence needs no team while the delay of its row runs, or if its rows say that nobody is to be notified. */
-    private boolean hasTeam(Life consequence, Map<String, AffectedTeam> teams) {
+    private boolean hasTeam(StoredAlert consequence, Map<String, AffectedTeam> teams) {
         String id = consequence.alert().id();
         AffectedTeam team = teams.get(index.keyOf(id));
         AlertConclusions concluded = session.concluded();

@@ -2,15 +2,15 @@ package io.tocsin.monitor.teams;
 
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Ack;
-import io.tocsin.model.AffectedTeam;
-import io.tocsin.model.Cause;
-import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.escalation.AnswerSource;
 import io.tocsin.monitor.escalation.EscalationPlanner;
 import io.tocsin.monitor.plan.RouteEvent;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.silence.AccountScope;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class TeamResponses {
      *
      * @param consequenceId the consequence whose message was answered; null if it was one of the cause
      */
-    public List<AffectedTeam> answeringTeams(Life cause, AnswerSource source, String consequenceId) {
+    public List<AffectedTeam> answeringTeams(StoredAlert cause, AnswerSource source, String consequenceId) {
         List<AffectedTeam> all = cause.tracking().affected();
         if (all.isEmpty() || isOnOwnRoute(cause, source)) {
             return List.of();
@@ -51,23 +51,23 @@ public final class TeamResponses {
     }
 
     /** Whether an answer comes from the own route of a cause. */
-    public boolean isOnOwnRoute(Life cause, AnswerSource source) {
+    public boolean isOnOwnRoute(StoredAlert cause, AnswerSource source) {
         return source.isAmong(cause.alert(), ownNames(cause));
     }
 
     /** Whether the team that a response names is that of the own route of an alert. */
-    public boolean namesOwnRoute(Life life, AnswerSource source) {
+    public boolean namesOwnRoute(StoredAlert life, AnswerSource source) {
         return source.namesOneOf(life.alert(), ownNames(life));
     }
 
     /** Whether a scope allows all consequences of a team. Teams that share a route are one here, so none of them responds for it. */
-    public boolean isAllowed(Life cause, AffectedTeam team, AccountScope scope) {
+    public boolean isAllowed(StoredAlert cause, AffectedTeam team, AccountScope scope) {
         ConsequenceIndex.Team members = index.team(cause.alert().id(), team.key());
         return updates.areAllowed(
                 members == null ? List.of(team.route().consequenceId()) : members.consequences, scope);
     }
 
-    private Set<String> ownNames(Life cause) {
+    private Set<String> ownNames(StoredAlert cause) {
         String id = cause.alert().id();
         Set<String> names = new HashSet<>(session.concluded().routes(id));
         names.addAll(cause.tracking().escalatedTo());
@@ -78,7 +78,7 @@ public final class TeamResponses {
 
     /** Stops the escalation of some teams of a firing cause; returns the acknowledgement that stands for them. */
     public Ack acknowledge(
-            Life cause, List<AffectedTeam> teams, Signal.Acknowledge signal, AnswerSource source, Instant now) {
+            StoredAlert cause, List<AffectedTeam> teams, Signal.Acknowledge signal, AnswerSource source, Instant now) {
         Ack ack = signal.at(now);
         String detail = signal.detail();
         List<AffectedTeam> waiting =
@@ -104,7 +104,7 @@ public final class TeamResponses {
         if (!waiting.isEmpty()) {
             update.details.add("acknowledged only for " + TeamUpdates.names(waiting) + " by " + detail);
         }
-        update.store(Cause.COMMAND);
+        update.store(TransitionCause.COMMAND);
         return waiting.isEmpty() ? teams.get(0).ack() : ack;
     }
 
@@ -113,18 +113,18 @@ public final class TeamResponses {
     }
 
     /** Gives another duration to those of some acknowledgements that teams of a cause have. */
-    public void changeAcks(Life cause, Set<Ack> acks, Signal.ChangeAck signal, Instant now) {
+    public void changeAcks(StoredAlert cause, Set<Ack> acks, Signal.ChangeAck signal, Instant now) {
         TeamUpdates.Update update = updates.of(cause, now);
         List<AffectedTeam> covered = coveredBy(cause, acks);
         for (AffectedTeam team : covered) {
             update.teams.put(team.key(), team.acknowledged(signal.applyTo(team.ack(), now), team.ackedFrom()));
         }
         update.details.add(signal.detail() + " (for " + TeamUpdates.names(covered) + ")");
-        update.store(Cause.COMMAND);
+        update.store(TransitionCause.COMMAND);
     }
 
     /** Ends those of some acknowledgements that teams of a cause have. While its problem is gone, they end when it is back. */
-    public void withdrawAcks(Life cause, Set<Ack> acks, Signal.Withdraw signal, Instant now) {
+    public void withdrawAcks(StoredAlert cause, Set<Ack> acks, Signal.Withdraw signal, Instant now) {
         TeamUpdates.Update update = updates.of(cause, now);
         // the teams under the acknowledgement of the whole cause resume when that has ended, and get the reason from
         // here
@@ -145,24 +145,24 @@ public final class TeamResponses {
         }
         update.details.add(signal.detail(covered.get(0).ack()) + " (for " + TeamUpdates.names(covered) + ")");
         update.handsOn = true;
-        update.store(Cause.COMMAND);
+        update.store(TransitionCause.COMMAND);
     }
 
-    private static List<AffectedTeam> coveredBy(Life cause, Set<Ack> acks) {
+    private static List<AffectedTeam> coveredBy(StoredAlert cause, Set<Ack> acks) {
         return cause.tracking().affected().stream()
                 .filter(team -> team.hasOwnAck() && acks.contains(team.ack()))
                 .toList();
     }
 
     /** Takes a team of a cause to a level that a person has asked for. */
-    public void reach(Life cause, String key, EscalationPlanner.Level level, Instant now) {
+    public void reach(StoredAlert cause, String key, EscalationPlanner.Level level, Instant now) {
         TeamUpdates.Update update = updates.of(cause, now);
         update.teams.put(key, update.escalate(update.teams.get(key), level));
-        update.store(Cause.COMMAND);
+        update.store(TransitionCause.COMMAND);
     }
 
     /** The progress of a team of a cause, as if its acknowledgement ended now; null if it would not escalate even then. */
-    public EscalationPlanner.Progress progress(Life cause, String key, Instant now) {
+    public EscalationPlanner.Progress progress(StoredAlert cause, String key, Instant now) {
         TeamUpdates.Update update = updates.of(cause, now);
         AffectedTeam team = update.teams.get(key);
         return team == null || !cause.phase().mayBePassedOn()

@@ -3,15 +3,9 @@ package io.tocsin.monitor.teams;
 import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.SessionView;
 import io.tocsin.evaluate.routes.RowTarget;
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Cause;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
-import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Silence;
-import io.tocsin.model.TeamAcks;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.alert.Decision;
@@ -27,6 +21,11 @@ import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.AccountScope;
+import io.tocsin.silence.Silence;
+import io.tocsin.tracking.AffectedTeam;
+import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -86,12 +85,12 @@ public final class TeamUpdates {
     }
 
     /** Begins a change of the teams of a cause. Nothing happens until it is stored. */
-    Update of(Life cause, Instant now) {
+    Update of(StoredAlert cause, Instant now) {
         return new Update(cause, now);
     }
 
     /** Stores the teams of a cause. What they are told is noted in the step, so its own route hears nothing of it. */
-    private void teamsChanged(Life cause, Signal.Teams signal, Instant now) {
+    private void teamsChanged(StoredAlert cause, Signal.Teams signal, Instant now) {
         Decision.Changed changed = (Decision.Changed) alerts.decide(cause, signal, now);
         alerts.step().planned(changed.transitions(), List.of());
         alerts.apply(changed, signal.cause(), now);
@@ -101,7 +100,7 @@ public final class TeamUpdates {
     /** Whether a scope allows all of some alerts, which may have resolved lately. */
     boolean areAllowed(Collection<String> alertIds, AccountScope scope) {
         return alertIds.stream().allMatch(id -> {
-            Life life = alerts.life(id) == null ? alerts.latestOfEpisode(id, session.now()) : alerts.life(id);
+            StoredAlert life = alerts.life(id) == null ? alerts.latestOfEpisode(id, session.now()) : alerts.life(id);
             return life != null && scope.allows(life.alert());
         });
     }
@@ -116,7 +115,7 @@ public final class TeamUpdates {
 
     /** One change of the teams of one cause. */
     final class Update {
-        private final Life cause;
+        private final StoredAlert cause;
         private final Alert alert;
         private final Instant now;
         final Map<String, AffectedTeam> teams = new LinkedHashMap<>();
@@ -128,11 +127,11 @@ public final class TeamUpdates {
         private final Set<String> ownLadder;
 
         private final Set<String> ownReceivers;
-        private Schedule ownSchedule;
+        private EscalationSchedule ownSchedule;
         private boolean paused;
         private Instant next;
 
-        Update(Life cause, Instant now) {
+        Update(StoredAlert cause, Instant now) {
             this.cause = cause;
             this.alert = cause.alert();
             this.now = now;
@@ -167,7 +166,7 @@ public final class TeamUpdates {
             RunningSteps steps = new RunningSteps(alerts, index, escalations, cause, now);
             for (ConsequenceIndex.Team members : index.teams(alert.id())) {
                 AffectedTeam stored = teams.get(members.key);
-                Life sample = index.sample(
+                StoredAlert sample = index.sample(
                         members, stored == null ? null : stored.route().consequenceId());
                 boolean runs = stored != null && stored.running();
                 AffectedTeam.TeamRoute route = route(members, sample.alert(), stored);
@@ -402,19 +401,20 @@ public final class TeamUpdates {
          *
          * @param kept the rows that go on at the team's own pace
          */
-        private AffectedTeam withSharedRows(AffectedTeam team, List<Schedule.Row> kept, List<AffectedTeam> others) {
+        private AffectedTeam withSharedRows(
+                AffectedTeam team, List<EscalationSchedule.Row> kept, List<AffectedTeam> others) {
             Set<String> lacking = new HashSet<>();
             rows(team.route().consequenceId()).forEach(row -> lacking.add(row.key()));
             kept.forEach(row -> lacking.remove(row.key()));
             Alert sample = alerts.life(team.route().consequenceId()).alert();
-            Schedule schedule = team.schedule();
+            EscalationSchedule schedule = team.schedule();
             for (AffectedTeam other : others) {
                 if (other.waitsForAnswer()
                         && other.route().severity().compareTo(team.route().severity()) >= 0) {
-                    for (Schedule.Row row : other.schedule().rows()) {
+                    for (EscalationSchedule.Row row : other.schedule().rows()) {
                         if (other.route().names().containsAll(index.resolve(sample, row.names()))
                                 && lacking.remove(row.key())) {
-                            List<Schedule.Row> rest = schedule.rows().stream()
+                            List<EscalationSchedule.Row> rest = schedule.rows().stream()
                                     .filter(one -> !one.key().equals(row.key()))
                                     .toList();
                             schedule = schedule.withRows(rest).joining(row, other.schedule());
@@ -427,10 +427,10 @@ public final class TeamUpdates {
 
         /** A row that has applied to the cause itself keeps its times, as when a server of another team joins an outage. */
         private AffectedTeam withFormerRowsOfCause(AffectedTeam team) {
-            Schedule former = alerts.step().formerSchedule(alert.id());
-            Schedule schedule = team.schedule();
+            EscalationSchedule former = alerts.step().formerSchedule(alert.id());
+            EscalationSchedule schedule = team.schedule();
             for (RowTarget target : rows(team.route().consequenceId())) {
-                Schedule.Row row = former.row(target.key());
+                EscalationSchedule.Row row = former.row(target.key());
                 if (row != null
                         && !row.waits()
                         && !row.isOfRule()
@@ -457,7 +457,7 @@ public final class TeamUpdates {
         }
 
         private AffectedTeam followingRows(AffectedTeam team) {
-            Life sample = alerts.life(team.route().consequenceId());
+            StoredAlert sample = alerts.life(team.route().consequenceId());
             return team.with(escalations.follow(progress(team, index.team(alert.id(), team.key()), sample), now));
         }
 
@@ -507,7 +507,7 @@ public final class TeamUpdates {
 
         /** Whether the problem is gone for a team. A cause that flaps stays open too long for a present consequence to wait. */
         boolean isOverFor(AffectedTeam team) {
-            Life sample = team.running() ? alerts.life(team.route().consequenceId()) : null;
+            StoredAlert sample = team.running() ? alerts.life(team.route().consequenceId()) : null;
             return cause.tracking().history().flapsAndIsClear()
                     ? sample == null || sample.tracking().isNormal()
                     : cause.tracking().isNormal();
@@ -524,7 +524,7 @@ public final class TeamUpdates {
         /** Follows the rows of a running team, and escalates it by one level if that is due. */
         private AffectedTeam advance(AffectedTeam before) {
             ConsequenceIndex.Team members = index.team(alert.id(), before.key());
-            Life sample = alerts.life(before.route().consequenceId());
+            StoredAlert sample = alerts.life(before.route().consequenceId());
             AffectedTeam team = followingRows(before);
             if (sample.tracking().isNormal()
                     || index.show(sample.alert().id(), escalations.levelForRules(progress(team, members, sample)))) {
@@ -554,11 +554,12 @@ public final class TeamUpdates {
         /** Null if the team does not wait for a response. */
         EscalationPlanner.Progress waitingProgress(AffectedTeam team) {
             ConsequenceIndex.Team members = index.team(alert.id(), team.key());
-            Life sample = alerts.life(team.route().consequenceId());
+            StoredAlert sample = alerts.life(team.route().consequenceId());
             return members == null || sample == null || !team.waitsForAnswer() ? null : progress(team, members, sample);
         }
 
-        private EscalationPlanner.Progress progress(AffectedTeam team, ConsequenceIndex.Team members, Life sample) {
+        private EscalationPlanner.Progress progress(
+                AffectedTeam team, ConsequenceIndex.Team members, StoredAlert sample) {
             return new EscalationPlanner.Progress(
                     sample,
                     rows(sample.alert().id()),
@@ -575,7 +576,8 @@ public final class TeamUpdates {
             alerts.step().escalatesFrom(alert.id(), team.key(), StepProgress.of(team));
             Signal.Escalate signal = level.signal();
             Alert sample = alerts.life(team.route().consequenceId()).alert();
-            Schedule after = signal.schedule().withEscalated(team.schedule().escalated());
+            EscalationSchedule after =
+                    signal.schedule().withEscalated(team.schedule().escalated());
             Set<String> to = new TreeSet<>();
             Set<String> names = index.resolve(sample, level.names());
             for (String name : names) {
@@ -607,18 +609,19 @@ public final class TeamUpdates {
          * The schedule after a repetition that another route has made earlier. The next one counts from then, so that it is not late if that
          * route stops. A row keeps its times while another of its steps is still to come.
          */
-        private Schedule repeatedAt(Instant called, Schedule after, AffectedTeam team, EscalationPlanner.Level level) {
-            Schedule moved = after.withRows(after.rows().stream()
+        private EscalationSchedule repeatedAt(
+                Instant called, EscalationSchedule after, AffectedTeam team, EscalationPlanner.Level level) {
+            EscalationSchedule moved = after.withRows(after.rows().stream()
                     .map(row -> !row.equals(team.schedule().row(row.key())) && onlyRepeats(row, team, level.names())
                             ? row.done(row.doneMillis(), called)
                             : row)
                     .toList());
             return level.onlyRows()
                     ? moved
-                    : moved.with(new Schedule.Ladder(after.ladder().behind(), called));
+                    : moved.with(new EscalationSchedule.Ladder(after.ladder().behind(), called));
         }
 
-        private boolean onlyRepeats(Schedule.Row row, AffectedTeam team, List<String> names) {
+        private boolean onlyRepeats(EscalationSchedule.Row row, AffectedTeam team, List<String> names) {
             return rows(team.route().consequenceId()).stream()
                     .filter(target -> target.key().equals(row.key()))
                     .flatMap(target -> target.steps().stream())
@@ -645,7 +648,8 @@ public final class TeamUpdates {
         }
 
         private Instant escalatedElsewhere(String name, AffectedTeam team) {
-            List<Schedule> others = new ArrayList<>(List.of(cause.tracking().schedule()));
+            List<EscalationSchedule> others =
+                    new ArrayList<>(List.of(cause.tracking().schedule()));
             teams.values().stream()
                     .filter(other -> other.ack() == null && !other.key().equals(team.key()))
                     .filter(other -> reachesAsWell(
@@ -662,9 +666,9 @@ public final class TeamUpdates {
             alerts.step().routeEvent(alert.id(), new RouteEvent(team.key(), kind, detail));
         }
 
-        void store(Cause trigger) {
+        void store(TransitionCause trigger) {
             index.teams(alert.id()).forEach(members -> members.stored = teams.get(members.key));
-            Life life = cause;
+            StoredAlert life = cause;
             if (!ownSchedule.equals(cause.tracking().schedule())) {
                 life = alerts.preview(cause, new Signal.Reschedule(ownSchedule), now);
                 details.add("its steps count from when an earlier cause has affected the same people");
@@ -672,7 +676,7 @@ public final class TeamUpdates {
             List<AffectedTeam> after = List.copyOf(teams.values());
             if (life != cause
                     || !after.equals(cause.tracking().affected())
-                    || !TeamAcks.of(after, paused).equals(alert.teamAcks())) {
+                    || !AffectedTeam.acks(after, paused).equals(alert.teamAcks())) {
                 String detail = details.isEmpty() ? null : Text.cut(String.join("; ", details), LONGEST_DETAIL);
                 teamsChanged(life, new Signal.Teams(after, paused, trigger, detail, handsOn), now);
             }

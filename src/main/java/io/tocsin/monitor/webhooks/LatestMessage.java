@@ -5,7 +5,7 @@ import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Severity;
-import io.tocsin.model.WebhookMessage;
+import io.tocsin.sources.WebhookMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;

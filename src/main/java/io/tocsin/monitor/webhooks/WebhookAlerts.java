@@ -2,14 +2,9 @@ package io.tocsin.monitor.webhooks;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Cause;
-import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
-import io.tocsin.model.WebhookAlert;
-import io.tocsin.model.WebhookMessage;
 import io.tocsin.model.Wire;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.evidence.AlertEvidence;
@@ -17,6 +12,11 @@ import io.tocsin.monitor.registry.AlertFollower;
 import io.tocsin.monitor.registry.AlertRegistry;
 import io.tocsin.monitor.settle.SettleLoop;
 import io.tocsin.monitor.webhooks.LatestMessage.State;
+import io.tocsin.sources.WebhookAlert;
+import io.tocsin.sources.WebhookMessage;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.TransitionCause;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,8 +91,8 @@ public final class WebhookAlerts implements AlertFollower {
     }
 
     /** Gives the stored alerts their findings again. An alert counts even if its key is not stored, as in a replay. */
-    public void restore(List<Life> open, Instant now) {
-        for (Life life : open) {
+    public void restore(List<StoredAlert> open, Instant now) {
+        for (StoredAlert life : open) {
             Alert alert = life.alert();
             if (WebhookAlert.is(alert) && !life.tracking().isNormal()) {
                 evidence.assume(WebhookFindings.restored(alert));
@@ -123,9 +123,9 @@ public final class WebhookAlerts implements AlertFollower {
 
     private JsonObject result(WebhookMessage message, Function<AlertKey, Outcome> action) {
         AlertKey key = keyOf(message);
-        Life before = alerts.life(key);
+        StoredAlert before = alerts.life(key);
         Outcome outcome = action.apply(key);
-        Life life = alerts.life(outcome == Outcome.COUNTED ? furtherOf(key) : key);
+        StoredAlert life = alerts.life(outcome == Outcome.COUNTED ? furtherOf(key) : key);
         life = life == null ? before : life;
         JsonObject result = JsonObject.of("outcome", outcome.wire());
         return life == null ? result : result.put("alert_id", life.alert().id());
@@ -170,10 +170,10 @@ public final class WebhookAlerts implements AlertFollower {
         if (isIn(last, State.COUNTED)) {
             recount(
                     furtherOf(key),
-                    new Signal.Gone(Cause.READING, "the last key has an alert of its own now", null),
+                    new Signal.Gone(TransitionCause.READING, "the last key has an alert of its own now", null),
                     now);
         }
-        Life life = raise(key, WebhookFindings.started(key, content), now);
+        StoredAlert life = raise(key, WebhookFindings.started(key, content), now);
         if (life == null) {
             evidence.report(key.alertType(), key.subject(), null);
             keys.remove(key);
@@ -212,7 +212,7 @@ public final class WebhookAlerts implements AlertFollower {
             // one entry stands for all keys that do not fit; no end matches it, so a person has to resolve the alert
             keys.put(new LatestMessage(further, State.COUNTED, null, counted.severity(), now, null));
         }
-        Life life = raise(
+        StoredAlert life = raise(
                 further,
                 further(further, message.fixedLabels(), message.content().message()),
                 now);
@@ -227,7 +227,7 @@ public final class WebhookAlerts implements AlertFollower {
         return Outcome.COUNTED;
     }
 
-    private Standing further(AlertKey further, Map<String, String> labels, String latest) {
+    private ActiveFinding further(AlertKey further, Map<String, String> labels, String latest) {
         int count = keys.count(further.alertType(), State.COUNTED);
         return WebhookFindings.further(
                 further,
@@ -240,13 +240,13 @@ public final class WebhookAlerts implements AlertFollower {
 
     /** Has the alert that counts keys follow when one has left, and ends it with the last. The loop has to settle afterwards. */
     private void recount(AlertKey further, Signal.Gone end, Instant now) {
-        Life life = alerts.life(further);
+        StoredAlert life = alerts.life(further);
         if (life != null && keys.count(further.alertType(), State.COUNTED) == 0) {
             alerts.command(life, end, now);
         } else if (life != null) {
             evidence.assume(further(further, life.alert().ownLabels(), WebhookFindings.latestOf(life.alert())));
             if (fallsToUnseenKeys(life.alert())) {
-                settleLoop.settle(Cause.READING, now);
+                settleLoop.settle(TransitionCause.READING, now);
                 Stream.ofNullable(alerts.life(further))
                         .forEach(fallen -> notifyAgain(fallen, WAVE, "another alert has started", now));
             }
@@ -286,19 +286,23 @@ public final class WebhookAlerts implements AlertFollower {
             recount(
                     furtherOf(key),
                     new Signal.Gone(
-                            Cause.READING, "its sender has ended the last of them", null, Resolution.Basis.RECOVERY),
+                            TransitionCause.READING,
+                            "its sender has ended the last of them",
+                            null,
+                            Resolution.Basis.RECOVERY),
                     now);
         } else {
             evidence.report(key.alertType(), key.subject(), null);
         }
-        settleLoop.settle(Cause.READING, now);
+        settleLoop.settle(TransitionCause.READING, now);
         return Outcome.ENDED;
     }
 
     /** The warning stays until a person resolves it, as a body that fits says nothing about the one that did not. */
     private Outcome refuse(AlertKey key, WebhookMessage refusal, Instant now) {
-        Life before = alerts.life(key);
-        Life life = raise(key, WebhookFindings.refused(key, refusal, before == null ? null : before.alert()), now);
+        StoredAlert before = alerts.life(key);
+        StoredAlert life =
+                raise(key, WebhookFindings.refused(key, refusal, before == null ? null : before.alert()), now);
         if (life == null) {
             evidence.report(key.alertType(), key.subject(), null);
         } else {
@@ -308,10 +312,10 @@ public final class WebhookAlerts implements AlertFollower {
     }
 
     /** Opens or changes an alert, and has it stored as it is now. Null if an exception switches it off. */
-    private Life raise(AlertKey key, Standing finding, Instant now) {
+    private StoredAlert raise(AlertKey key, ActiveFinding finding, Instant now) {
         evidence.assume(finding);
-        settleLoop.settle(Cause.READING, now);
-        Life life = alerts.life(key);
+        settleLoop.settle(TransitionCause.READING, now);
+        StoredAlert life = alerts.life(key);
         if (life != null) {
             // another message alone is not stored otherwise, and no reading would bring it back after a restart
             alerts.store(life);
@@ -320,14 +324,14 @@ public final class WebhookAlerts implements AlertFollower {
     }
 
     /** Ends the acknowledgements of an alert, unless its own is younger than some time. */
-    private void notifyAgain(Life life, Duration covered, String detail, Instant now) {
+    private void notifyAgain(StoredAlert life, Duration covered, String detail, Instant now) {
         Alert alert = life.alert();
         boolean isDue = alert.ack() == null
                 ? !alert.teamAcks().given().isEmpty()
                 : !alert.ack().at().plus(covered).isAfter(now);
         if (isDue) {
             alerts.command(life, new Signal.StartsAgain(detail), now);
-            settleLoop.settle(Cause.READING, now);
+            settleLoop.settle(TransitionCause.READING, now);
         }
     }
 
@@ -339,7 +343,7 @@ public final class WebhookAlerts implements AlertFollower {
             }
         }
         runDeadlines(now);
-        settleLoop.settle(Cause.EXPIRY, now);
+        settleLoop.settle(TransitionCause.EXPIRY, now);
     }
 
     /** Ends the keys whose duration is over, and forgets those that have ended long ago. The loop has to settle afterwards. */
@@ -351,7 +355,7 @@ public final class WebhookAlerts implements AlertFollower {
             }
             keys.put(due.in(State.ENDED, now, REMEMBER_ENDED));
             Signal.Gone end = new Signal.Gone(
-                    Cause.EXPIRY, WebhookAlert.unconfirmedAfter(due.lasts()), null, Resolution.Basis.TIMEOUT);
+                    TransitionCause.EXPIRY, WebhookAlert.unconfirmedAfter(due.lasts()), null, Resolution.Basis.TIMEOUT);
             if (due.state() == State.COUNTED) {
                 recount(furtherOf(due.key()), end, now);
             } else if (alerts.life(due.key()) != null) {
@@ -362,7 +366,7 @@ public final class WebhookAlerts implements AlertFollower {
 
     /** Removes the finding of an alert that ends, so that a person can always resolve it, and the next start opens a new one. */
     @Override
-    public Life ending(Life life, Instant now) {
+    public StoredAlert ending(StoredAlert life, Instant now) {
         AlertKey key = life.alert().key();
         if (!WebhookAlert.is(life.alert())) {
             return life;

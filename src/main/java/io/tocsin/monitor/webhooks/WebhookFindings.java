@@ -5,10 +5,10 @@ import io.tocsin.model.AlertKey;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Text;
-import io.tocsin.model.WebhookAlert;
-import io.tocsin.model.WebhookMessage;
+import io.tocsin.sources.WebhookAlert;
+import io.tocsin.sources.WebhookMessage;
+import io.tocsin.tracking.ActiveFinding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ final class WebhookFindings {
     private WebhookFindings() {}
 
     /** What a sender reports. */
-    static Standing started(AlertKey key, WebhookMessage.Content content) {
+    static ActiveFinding started(AlertKey key, WebhookMessage.Content content) {
         return standing(about(key, content.node(), content.labels())
                 .severity(content.severity(), content.message())
                 .context("source_url", content.link())
@@ -38,7 +38,7 @@ final class WebhookFindings {
      * @param count how many there are, in words
      * @param latest the message of the latest one
      */
-    static Standing further(
+    static ActiveFinding further(
             AlertKey key, Map<String, String> labels, Severity worst, int listed, String count, String latest) {
         String shown = Text.cut(latest, LONGEST_LATEST);
         return standing(about(key, null, labels)
@@ -56,7 +56,7 @@ final class WebhookFindings {
     }
 
     /** @param open the warning about earlier bodies; null if there is none */
-    static Standing refused(AlertKey key, WebhookMessage refusal, Alert open) {
+    static ActiveFinding refused(AlertKey key, WebhookMessage refusal, Alert open) {
         long bodies = open == null ? 1 : (long) Rules.num(open.symptom().context(), REFUSED_BODIES) + 1;
         String what = bodies == 1 ? "a body that may have been an alert" : bodies + " bodies that may have been alerts";
         return standing(about(key, null, refusal.fixedLabels())
@@ -67,7 +67,7 @@ final class WebhookFindings {
     }
 
     /** What a stored alert says. */
-    static Standing restored(Alert alert) {
+    static ActiveFinding restored(Alert alert) {
         return standing(Finding.ofCluster(alert.alertType(), alert.subject()).keepsOpen(alert));
     }
 
@@ -88,7 +88,7 @@ final class WebhookFindings {
                 null);
     }
 
-    private static Standing standing(Finding finding) {
-        return new Standing(finding, WebhookAlert.RULE, List.of(), 0);
+    private static ActiveFinding standing(Finding finding) {
+        return new ActiveFinding(finding, WebhookAlert.RULE, List.of(), 0);
     }
 }

@@ -2,12 +2,12 @@ package io.tocsin.notify.dispatch;
 
 import io.tocsin.bus.AlertJson;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.monitor.port.Query;
 import io.tocsin.platform.call.Port;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

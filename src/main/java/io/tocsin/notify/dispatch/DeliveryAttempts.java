@@ -1,10 +1,6 @@
 package io.tocsin.notify.dispatch;
 
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.DeliveryResult;
@@ -12,6 +8,10 @@ import io.tocsin.notify.Receiver;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.store.outbox.DeliveryPlan;
 import io.tocsin.store.outbox.MergedTriggers;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
@@ -301,7 +301,7 @@ final class DeliveryAttempts {
     /** Whether the end of a silence or maintenance released several of them, so that one message sums it up. */
     private static boolean severalHeldBack(List<Notification> notifications) {
         return notifications.stream()
-                        .filter(one -> Reason.heldBack(one.reason()))
+                        .filter(one -> ChangeReason.heldBack(one.reason()))
                         .limit(2)
                         .count()
                 == 2;

@@ -1,12 +1,12 @@
 package io.tocsin.notify.dispatch;
 
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.monitor.port.ReceiversResponse.Attempt;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.dispatch.MemberDeliveryStatus.ConnectionFailure;
 import io.tocsin.notify.dispatch.MemberDeliveryStatus.LastAnswer;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Instant;
 import java.util.List;
 

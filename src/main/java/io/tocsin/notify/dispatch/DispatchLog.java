@@ -1,15 +1,15 @@
 package io.tocsin.notify.dispatch;
 
-import io.tocsin.bus.LogFamily;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.PartialFailure;
 import io.tocsin.notify.ReceiverHealth;
 import io.tocsin.notify.ReceiverHealth.Fault;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -57,7 +57,7 @@ final class DispatchLog {
 
     /** The ways of people are many, and begin and end as they are needed. */
     private LoggingEventBuilder routine() {
-        return WayKind.isWay(receiver) ? LOG.atDebug() : LOG.atInfo();
+        return ContactMethodKind.isWay(receiver) ? LOG.atDebug() : LOG.atInfo();
     }
 
     void acquired(int concurrency) {

@@ -2,7 +2,6 @@ package io.tocsin.notify.dispatch;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.model.Notification;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.GroupReceiver;
@@ -15,6 +14,7 @@ import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.store.FencedException;
 import io.tocsin.store.LeaseHeldException;
 import io.tocsin.store.Outbox;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

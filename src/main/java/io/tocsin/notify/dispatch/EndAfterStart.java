@@ -1,8 +1,8 @@
 package io.tocsin.notify.dispatch;
 
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,6 @@
 package io.tocsin.notify.dispatch;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.GroupReceiver;
@@ -10,6 +8,8 @@ import io.tocsin.notify.GroupReceiver.Group;
 import io.tocsin.notify.Receiver;
 import io.tocsin.store.Outbox;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.tocsin.notify.dispatch;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertPhase;
-import io.tocsin.model.Notification;
 import io.tocsin.notify.GroupReceiver.Group;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.Notification;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

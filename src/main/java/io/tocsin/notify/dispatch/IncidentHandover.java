@@ -1,8 +1,8 @@
 package io.tocsin.notify.dispatch;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

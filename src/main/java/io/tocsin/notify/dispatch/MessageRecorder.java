@@ -1,16 +1,16 @@
 package io.tocsin.notify.dispatch;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Receiver;
 import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.MessageLog;
 import io.tocsin.store.kept.SentMessage;
 import io.tocsin.store.kept.SentMessage.Kind;
 import io.tocsin.store.kept.SentMessage.Outcome;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +59,7 @@ public record MessageRecorder(MessageLog log, Function<String, Optional<String>>
                 && !one.alert().acknowledged()
                 && !one.isQuiet()
                 && one.change().told()
-                && (one.first() || one.change() != ChangeKind.FELL && one.reason() != Reason.CONSEQUENCES);
+                && (one.first() || one.change() != ChangeKind.FELL && one.reason() != ChangeReason.CONSEQUENCES);
     }
 
     /** Enters a test or a notice that a receiver has accepted. */
@@ -68,7 +68,9 @@ public record MessageRecorder(MessageLog log, Function<String, Optional<String>>
     }
 
     private void add(String receiver, Instant at, Kind kind, List<String> alertIds) {
-        if (WayKind.of(receiver).filter(WayKind::needsNumber).isEmpty()) {
+        if (ContactMethodKind.of(receiver)
+                .filter(ContactMethodKind::needsNumber)
+                .isEmpty()) {
             String person = personOf.apply(receiver).orElse(null);
             log.add(new SentMessage(
                     UUID.randomUUID().toString(), at, receiver, person, kind, Outcome.SENT, alertIds, 0));

@@ -1,10 +1,10 @@
 package io.tocsin.notify.dispatch;
 
-import io.tocsin.model.Notification;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.Receiver;
 import io.tocsin.store.outbox.OutageMessage;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;

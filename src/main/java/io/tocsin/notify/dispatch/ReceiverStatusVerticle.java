@@ -1,7 +1,6 @@
 package io.tocsin.notify.dispatch;
 
 import io.tocsin.bus.Address;
-import io.tocsin.model.WayKind;
 import io.tocsin.monitor.port.ReceiversResponse;
 import io.tocsin.monitor.port.ReceiversResponse.Attempt;
 import io.tocsin.monitor.port.ReceiversResponse.ReceiverStatus;
@@ -12,6 +11,7 @@ import io.tocsin.notify.dispatch.MemberDeliveryStatus.LastAnswer;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.StatusReport;
 import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.Outbox;
 import io.tocsin.store.Outbox.StoredAttempt;
 import io.vertx.core.Future;
@@ -179,7 +179,7 @@ public final class ReceiverStatusVerticle extends VerticleBase {
                 .collect(Collectors.groupingBy(MemberDeliveryStatus::receiver, LinkedHashMap::new, Collectors.toList()))
                 .forEach((receiver, all) -> merged.add(merged(
                         all, stored.get(receiver), contactHealth.apply(receiver).orElse(null))));
-        merged.removeIf(one -> WayKind.isWay(one.receiver())
+        merged.removeIf(one -> ContactMethodKind.isWay(one.receiver())
                 && one.lastAnswer() == null
                 && one.problem() == null
                 && one.waiting() == 0);
@@ -199,7 +199,7 @@ public final class ReceiverStatusVerticle extends VerticleBase {
         boolean unanswered = !restored
                 && last != null
                 && last.serviceWorks()
-                && WayKind.of(shown.receiver()).orElse(null) == WayKind.CALL;
+                && ContactMethodKind.of(shown.receiver()).orElse(null) == ContactMethodKind.CALL;
         // nor does a failure before a restart, which may have mended it
         boolean open = unanswered || restored && !answer.outcome().equals("sent");
         String problem = problem(open ? null : answer, health);

@@ -4,15 +4,11 @@ import io.tocsin.bus.Failure;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Head;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Symptom;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.DeliveryResult.Retry.Cause;
 import io.tocsin.notify.NotificationText;
@@ -26,6 +22,10 @@ import io.tocsin.oncall.service.TestMessages;
 import io.tocsin.oncall.service.Ways;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonObject;
@@ -153,7 +153,7 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
         ReceiverSettings settings = receivers.get(name);
         if (settings == null) {
             List<String> names = receivers.keySet().stream()
-                    .filter(one -> !WayKind.isWay(one))
+                    .filter(one -> !ContactMethodKind.isWay(one))
                     .toList();
             return Refusals.failed(
                     Failure.NOT_FOUND, "no receiver " + Text.clean(name) + "; configured: " + String.join(", ", names));

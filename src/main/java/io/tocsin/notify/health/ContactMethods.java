@@ -1,10 +1,10 @@
 package io.tocsin.notify.health;
 
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,7 +44,7 @@ public final class ContactMethods {
     record Method(String receiver, PersonWays person, String service, String server, String problem) {
         /** What an account can fail for: the way, as SMS can be refused while calls work, else the server. */
         String kind() {
-            return WayKind.of(receiver).map(WayKind::wire).orElse(server);
+            return ContactMethodKind.of(receiver).map(ContactMethodKind::wire).orElse(server);
         }
 
         boolean isOfSamePerson(Method other) {
@@ -98,7 +98,7 @@ public final class ContactMethods {
 
     /** Whether a method goes through a server that no other person uses. The services behind ways are everybody's. */
     boolean hasOwnServer(Method method) {
-        return !WayKind.isWay(method.receiver())
+        return !ContactMethodKind.isWay(method.receiver())
                 && all().stream()
                         .noneMatch(other -> other.server().equals(method.server()) && !other.isOfSamePerson(method));
     }
@@ -146,6 +146,6 @@ public final class ContactMethods {
 
     /** Whether a name is that of a receiver, and not of a way or contact method. */
     boolean isTeamReceiver(String name) {
-        return recipients.receivers().contains(name) && !WayKind.isWay(name) && !has(name);
+        return recipients.receivers().contains(name) && !ContactMethodKind.isWay(name) && !has(name);
     }
 }

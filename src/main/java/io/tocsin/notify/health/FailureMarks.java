@@ -1,12 +1,12 @@
 package io.tocsin.notify.health;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.health.ContactMethods.Method;
 import io.tocsin.notify.health.FaultAttribution.Blame;
 import io.tocsin.notify.health.FaultAttribution.Failure;
 import io.tocsin.oncall.service.Ways;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.recipients.ContactMethodKind;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,14 +44,14 @@ final class FailureMarks {
 
     /** Clears the mark of a method whose latest report is a success. The service of a way knows more, such as of a reply STOP. */
     void works(Method method) {
-        if (method.problem() != null && (!WayKind.isWay(method.receiver()) || isPushMarkedHere(method))) {
+        if (method.problem() != null && (!ContactMethodKind.isWay(method.receiver()) || isPushMarkedHere(method))) {
             store(method, null);
         }
     }
 
     /** Whether it is push, and its mark is not about the devices. */
     static boolean isPushMarkedHere(Method method) {
-        return WayKind.of(method.receiver()).equals(Optional.of(WayKind.PUSH))
+        return ContactMethodKind.of(method.receiver()).equals(Optional.of(ContactMethodKind.PUSH))
                 && method.problem() != null
                 && method.problem().startsWith(FAILS);
     }
@@ -62,7 +62,7 @@ final class FailureMarks {
         if (!underWay.add(name)) {
             return;
         }
-        WayKind.of(name)
+        ContactMethodKind.of(name)
                 .map(way -> ways.report(person, way, problem))
                 .orElseGet(() -> ways.reportReceiver(person, name, problem))
                 .onComplete(done -> {

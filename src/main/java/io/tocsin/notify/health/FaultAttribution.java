@@ -1,9 +1,9 @@
 package io.tocsin.notify.health;
 
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.ReceiverHealth.Fault;
 import io.tocsin.notify.health.ContactMethods.Method;
 import io.tocsin.oncall.PersonWays;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -150,7 +150,7 @@ final class FaultAttribution {
         }
         if (one.fault() == Fault.REFUSAL || one.fault() == Fault.ADDRESS) {
             // a way is marked for a refusal by its service; if that has not happened, the failure must still show
-            return WayKind.isWay(one.method.receiver()) ? Blame.SERVICE : Blame.PERSON;
+            return ContactMethodKind.isWay(one.method.receiver()) ? Blame.SERVICE : Blame.PERSON;
         }
         return suspect && !methods.hasOwnServer(one.method) ? Blame.SERVICE : Blame.PERSON;
     }

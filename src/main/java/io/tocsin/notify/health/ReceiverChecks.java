@@ -3,13 +3,13 @@ package io.tocsin.notify.health;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.ReceiverHealth;
 import io.tocsin.notify.health.ContactMethods.Method;
 import io.tocsin.notify.health.FaultAttribution.Blame;
 import io.tocsin.notify.health.FaultAttribution.Failure;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonWays;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +77,9 @@ final class ReceiverChecks {
         Set<String> services = new HashSet<>();
         reports.forEach((name, report) -> {
             Method method = methods.find(name).orElse(null);
-            if (method == null ? !WayKind.isWay(name) : report.health().up() && method.problem() == null) {
+            if (method == null
+                    ? !ContactMethodKind.isWay(name)
+                    : report.health().up() && method.problem() == null) {
                 checks.put(name, Result.of(report.health()));
             }
             if (method != null) {
@@ -187,7 +189,7 @@ final class ReceiverChecks {
     /** Why a check has ended, for the resolution of its alert. */
     static String whyGone(String check, ContactMethods methods) {
         if (check.endsWith(PERSON)) {
-            String person = WayKind.person(check);
+            String person = ContactMethodKind.person(check);
             return methods.all().stream().anyMatch(one -> one.person().name().equals(person))
                     ? person + " can be reached again"
                     : person + " has no contact method of their own any more";

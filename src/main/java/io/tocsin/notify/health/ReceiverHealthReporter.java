@@ -2,7 +2,6 @@ package io.tocsin.notify.health;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.CheckResult;
@@ -10,7 +9,6 @@ import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.ReceiverHealth;
 import io.tocsin.notify.ReceiverHealth.Fault;
 import io.tocsin.notify.health.ContactMethods.Method;
@@ -20,6 +18,8 @@ import io.tocsin.notify.health.ReceiverChecks.Result;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.service.Ways;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.sources.TelemetryBatch;
 import io.tocsin.store.History;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -229,7 +229,7 @@ public final class ReceiverHealthReporter {
     /** Sends the checks that have changed, and the end of those that are no more. */
     private synchronized void review() {
         ContactMethods present = methods.get();
-        known.keySet().removeIf(name -> WayKind.isWay(name) && !present.has(name));
+        known.keySet().removeIf(name -> ContactMethodKind.isWay(name) && !present.has(name));
         forgetEndedFailures(present);
         Set<String> refusedBefore = FaultAttribution.withRefusedSender(failures);
         failures = attribution.of(known, present, clock.instant());

@@ -1,7 +1,7 @@
 package io.tocsin.notify.health;
 
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.service.Ways;
+import io.tocsin.recipients.ContactMethodKind;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +12,8 @@ import java.util.Optional;
  */
 record ScreenedWays(Ways ways, ReceiverHealthReporter health) implements Ways {
     @Override
-    public Future<Void> report(String person, WayKind way, String problem) {
-        if (way == WayKind.SMS && problem == null) {
+    public Future<Void> report(String person, ContactMethodKind way, String problem) {
+        if (way == ContactMethodKind.SMS && problem == null) {
             health.smsArrived(way.receiver(person));
         }
         return health.overrules(way.receiver(person), problem)
@@ -37,7 +37,7 @@ record ScreenedWays(Ways ways, ReceiverHealthReporter health) implements Ways {
     }
 
     @Override
-    public Future<Void> tellElsewhere(String person, WayKind about, String text) {
+    public Future<Void> tellElsewhere(String person, ContactMethodKind about, String text) {
         return ways.tellElsewhere(person, about, text);
     }
 }

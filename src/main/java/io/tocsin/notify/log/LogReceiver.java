@@ -1,13 +1,13 @@
 package io.tocsin.notify.log;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Head;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Text;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.notify.Receiver;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,14 +1,14 @@
 package io.tocsin.notify.mail;
 
 import io.tocsin.connect.Connector;
-import io.tocsin.model.Secret;
-import io.tocsin.model.Tokens;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.notify.mail.OAuthSettings.Client;
 import io.tocsin.notify.mail.OAuthSettings.ServiceAccount;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.platform.secret.Tokens;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;

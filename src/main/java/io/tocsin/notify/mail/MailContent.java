@@ -2,13 +2,13 @@ package io.tocsin.notify.mail;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Text;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.notify.TestPage;
 import io.tocsin.notify.template.Wording;
+import io.tocsin.tracking.Notification;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,8 +1,8 @@
 package io.tocsin.notify.mail;
 
-import io.tocsin.model.Notification;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.ReceiverHealth.Fault;
+import io.tocsin.tracking.Notification;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -1,7 +1,6 @@
 package io.tocsin.notify.mail;
 
 import io.tocsin.model.Loopback;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import io.tocsin.notify.mail.MailSettings.Address;
 import io.tocsin.notify.mail.MailSettings.Encryption;
@@ -10,6 +9,7 @@ import io.tocsin.notify.mail.MailSettings.Server;
 import io.tocsin.notify.mail.OAuthSettings.Client;
 import io.tocsin.notify.mail.OAuthSettings.Grant;
 import io.tocsin.notify.mail.OAuthSettings.ServiceAccount;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.platform.settings.Addresses;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.RecordBuilder;

@@ -1,15 +1,15 @@
 package io.tocsin.notify.mail;
 
-import io.tocsin.bus.LogFamily;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.Receiver;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.mail.MailSettings.Address;
 import io.tocsin.notify.template.Wording;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.mail.MailMessage;

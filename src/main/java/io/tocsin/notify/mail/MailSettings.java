@@ -1,9 +1,9 @@
 package io.tocsin.notify.mail;
 
-import io.tocsin.model.Secret;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.platform.secret.Secret;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tocsin.notify.mail;
 
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.security.GeneralSecurityException;

@@ -1,8 +1,8 @@
 package io.tocsin.notify.pagerduty;
 
-import io.tocsin.model.Secret;
 import io.tocsin.model.Wire;
 import io.tocsin.notify.HmacSha256;
+import io.tocsin.platform.secret.Secret;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.time.DateTimeException;

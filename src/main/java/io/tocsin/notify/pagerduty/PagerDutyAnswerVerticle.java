@@ -1,7 +1,6 @@
 package io.tocsin.notify.pagerduty;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.port.Command;
@@ -15,6 +14,7 @@ import io.tocsin.notify.ReceiverAnswers;
 import io.tocsin.notify.pagerduty.IncidentEvent.Kind;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.buffer.Buffer;

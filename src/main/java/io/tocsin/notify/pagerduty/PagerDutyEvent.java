@@ -1,16 +1,16 @@
 package io.tocsin.notify.pagerduty;
 
+import io.tocsin.display.EffectsText;
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangesBefore;
-import io.tocsin.model.EffectsText;
+import io.tocsin.model.Change;
 import io.tocsin.model.JobOutput;
-import io.tocsin.model.Notification;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Symptom;
 import io.tocsin.model.Text;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.notify.template.Wording;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -165,7 +165,7 @@ final class PagerDutyEvent {
             rules.add(Text.clean(rule.place() + " " + rule.name()));
         }
         Map<String, Object> context = new LinkedHashMap<>(symptom.context());
-        context.remove(ChangesBefore.CONTEXT);
+        context.remove(Change.BEFORE_CONTEXT);
         JobOutput.of(alert).ifPresent(any -> context.remove(JobOutput.CONTEXT));
         List<String> output = wording.jobOutput(notification);
         if (!output.isEmpty()) {

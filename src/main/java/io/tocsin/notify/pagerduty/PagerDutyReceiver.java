@@ -2,10 +2,6 @@ package io.tocsin.notify.pagerduty;
 
 import io.tocsin.connect.Connector;
 import io.tocsin.model.BoundedMap;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.FencingCheck;
@@ -14,6 +10,9 @@ import io.tocsin.notify.Receiver;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.notify.template.Wording;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -121,7 +120,7 @@ final class PagerDutyReceiver implements Receiver {
         if (openedSince(notification)) { // by a page that was due at the same time
             return Future.succeededFuture(new DeliveryResult.Skip(OPENED_SINCE));
         }
-        if (Incident.isTaken(notification)) {
+        if (notification.isTaken()) {
             return openAcknowledged(notification);
         }
         return switch (notification.change()) {

@@ -1,8 +1,8 @@
 package io.tocsin.notify.pagerduty;
 
-import io.tocsin.model.Secret;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.store.outbox.ChangeFilter;
 import io.tocsin.store.outbox.DeliveryTraits;
 import java.time.Duration;

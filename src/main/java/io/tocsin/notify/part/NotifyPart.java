@@ -8,7 +8,6 @@ import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
 import io.tocsin.membership.Work;
 import io.tocsin.membership.WorkSharing;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.AnswerPaths;
 import io.tocsin.notify.FencingCheck;
 import io.tocsin.notify.KindContext;
@@ -34,6 +33,7 @@ import io.tocsin.oncall.service.Ways;
 import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.call.StartFailure;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
@@ -189,7 +189,7 @@ public final class NotifyPart implements AppliancePart<NotifySettings> {
                 names.stream().map(name -> dispatchers.get(name).verticle()).toList());
         tests.replace(settings.receivers());
         running.apply(settings.receivers(), unfencedServices(), ofKinds);
-        boolean hasWays = names.stream().anyMatch(WayKind::isWay);
+        boolean hasWays = names.stream().anyMatch(ContactMethodKind::isWay);
         answering.keep("ways", hasWays ? "any" : null, () -> {
             wayUpkeep = new WayUpkeepVerticle(store.outbox(), clock, this::keepWaysReady);
             return wayUpkeep;
@@ -203,7 +203,7 @@ public final class NotifyPart implements AppliancePart<NotifySettings> {
         Set<String> onCall =
                 present.of(null, present.schedules().keySet(), clock.instant()).keySet();
         Stream.concat(withBacklog.stream(), onCall.stream())
-                .filter(WayKind::isWay)
+                .filter(ContactMethodKind::isWay)
                 .map(dispatchers::get)
                 .filter(Objects::nonNull)
                 .forEach(one -> one.verticle().wake());
@@ -308,7 +308,8 @@ public final class NotifyPart implements AppliancePart<NotifySettings> {
     /** A removed receiver or unused way that fails raises no alert. */
     private void report(ReceiverHealth news) {
         String name = news.receiver();
-        if (names.contains(name) && (!WayKind.isWay(name) || contactMethods().has(name))) {
+        if (names.contains(name)
+                && (!ContactMethodKind.isWay(name) || contactMethods().has(name))) {
             health.report(news);
         }
     }

@@ -1,8 +1,8 @@
 package io.tocsin.notify.phone;
 
+import io.tocsin.display.EffectsText;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertNames;
-import io.tocsin.model.EffectsText;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.phone.PhoneMessage.Named;
 import io.vertx.core.Future;

@@ -1,11 +1,11 @@
 package io.tocsin.notify.phone;
 
-import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.PhoneStore.Waiting;
+import io.tocsin.tracking.Notification;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -84,7 +84,7 @@ record HourlyLimit(PhoneSettings.Way way, PhoneLog log, Instant now) {
     }
 
     private boolean calls() {
-        return way.way() == WayKind.CALL;
+        return way.way() == ContactMethodKind.CALL;
     }
 
     private String allowed() {

@@ -1,6 +1,6 @@
 package io.tocsin.notify.phone;
 
-import io.tocsin.model.WayKind;
+import io.tocsin.recipients.ContactMethodKind;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,7 +52,7 @@ final class LateReceipts {
             return;
         }
         askLater(sms.id, asked + 1);
-        provider.report(WayKind.SMS, sms.reference).compose(report -> {
+        provider.report(ContactMethodKind.SMS, sms.reference).compose(report -> {
             Instant now = logs.clock().instant();
             if (report.state().over()) {
                 return logs.change(receiver, log -> log.find(sms.id).map(one -> one.take(report, now)))

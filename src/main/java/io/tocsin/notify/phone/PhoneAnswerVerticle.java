@@ -1,9 +1,7 @@
 package io.tocsin.notify.phone;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Limit;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.Answer;
 import io.tocsin.notify.Callback;
 import io.tocsin.notify.ReceiverAnswers;
@@ -13,6 +11,8 @@ import io.tocsin.notify.phone.PhoneProvider.Event;
 import io.tocsin.oncall.service.Ways;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.PhoneStore.Present;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -132,7 +132,7 @@ final class PhoneAnswerVerticle extends VerticleBase implements Callback {
             }
             Map<String, Future<String>> texts = new LinkedHashMap<>();
             people.stream()
-                    .map(person -> receivers.get(WayKind.SMS.receiver(person)))
+                    .map(person -> receivers.get(ContactMethodKind.SMS.receiver(person)))
                     .filter(Objects::nonNull)
                     .forEach(way -> texts.put(way.person(), action.apply(way)));
             return Future.all(List.copyOf(texts.values())).map(done -> provider.respond(response(texts)));

@@ -1,16 +1,16 @@
 package io.tocsin.notify.phone;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.Answer;
 import io.tocsin.notify.ReceiverAnswer;
 import io.tocsin.notify.ReceiverAnswers;
 import io.tocsin.notify.phone.PhoneMessage.Named;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.PhoneStore.Present;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -86,7 +86,7 @@ final class PhoneAnswers {
     }
 
     private Future<JsonObject> carryOut(PhoneSettings.Way way, Answer what, String id) {
-        Answer.Way how = way.way() == WayKind.CALL ? PhoneKind.KEY : PhoneKind.REPLY;
+        Answer.Way how = way.way() == ContactMethodKind.CALL ? PhoneKind.KEY : PhoneKind.REPLY;
         String person = way.person();
         return answers.carryOut(new ReceiverAnswer(way.name(), how, what, id, person, person, person, true, true));
     }

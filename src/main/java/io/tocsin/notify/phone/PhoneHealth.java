@@ -1,10 +1,10 @@
 package io.tocsin.notify.phone;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.phone.PhoneProvider.State;
 import io.tocsin.oncall.service.Ways;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.recipients.ContactMethodKind;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.List;
@@ -87,7 +87,7 @@ record PhoneHealth(PhoneSettings.Way way, Ways ways, PhoneLogs logs) {
 
     /** The number cannot be reached, for a reason that people can read. */
     Future<Void> fails(String reason) {
-        String what = way.way() == WayKind.CALL ? "Calls" : "SMS";
+        String what = way.way() == ContactMethodKind.CALL ? "Calls" : "SMS";
         return fails("does not work: " + reason, what + " to you do not work: " + reason + ".");
     }
 

@@ -1,6 +1,5 @@
 package io.tocsin.notify.phone;
 
-import io.tocsin.model.Notification;
 import io.tocsin.notify.Answer;
 import io.tocsin.notify.CallbackRoute;
 import io.tocsin.notify.KindContext;
@@ -14,6 +13,7 @@ import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.StartFailure;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.serve.BodyLimit;
+import io.tocsin.tracking.Notification;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

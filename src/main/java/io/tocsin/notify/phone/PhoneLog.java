@@ -2,10 +2,10 @@ package io.tocsin.notify.phone;
 
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.phone.PhoneProvider.State;
 import io.tocsin.store.kept.SentMessage;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

@@ -2,11 +2,11 @@ package io.tocsin.notify.phone;
 
 import io.tocsin.bus.Address;
 import io.tocsin.model.Alert;
-import io.tocsin.model.WayKind;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.notify.dispatch.AlertRefresher;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.PhoneStore;
 import io.tocsin.store.PhoneStore.Present;
 import io.tocsin.store.PhoneStore.Waiting;
@@ -202,7 +202,7 @@ final class PhoneLogs {
 
     /** Whether an SMS or a push message has told a person of an alert. */
     Future<Boolean> isNotified(String alertId, String person) {
-        List<String> others = List.of(WayKind.SMS.receiver(person), WayKind.PUSH.receiver(person));
+        List<String> others = List.of(ContactMethodKind.SMS.receiver(person), ContactMethodKind.PUSH.receiver(person));
         return blocking(() -> store.notified(alertId).stream().anyMatch(others::contains), () -> false);
     }
 

@@ -1,13 +1,13 @@
 package io.tocsin.notify.phone;
 
-import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult.Delivered;
 import io.tocsin.notify.TestPage;
 import io.tocsin.notify.phone.PhoneProvider.Report;
 import io.tocsin.notify.phone.PhoneProvider.State;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.kept.SentMessage;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -170,12 +170,12 @@ final class PhoneMessage {
                 plain ? SentMessage.Kind.NOTICE : named.isEmpty() ? SentMessage.Kind.UPDATE : SentMessage.Kind.PAGE;
         // only a call rings in vain; an SMS that has missed its reader has not arrived
         boolean lost = reportedOutcome() == SentMessage.Outcome.MISSED
-                && WayKind.of(receiver).orElse(null) != WayKind.CALL;
+                && ContactMethodKind.of(receiver).orElse(null) != ContactMethodKind.CALL;
         return new SentMessage(
                 id,
                 at,
                 receiver,
-                WayKind.person(receiver),
+                ContactMethodKind.person(receiver),
                 kind,
                 lost ? SentMessage.Outcome.FAILED : reportedOutcome(),
                 named.isEmpty() ? notices : List.copyOf(named.keySet()),

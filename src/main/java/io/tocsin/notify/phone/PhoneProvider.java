@@ -1,8 +1,8 @@
 package io.tocsin.notify.phone;
 
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.Callback;
 import io.tocsin.notify.DeliveryResult;
+import io.tocsin.recipients.ContactMethodKind;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.List;
@@ -29,10 +29,10 @@ public interface PhoneProvider {
     Future<Report> sms(String number, String text, String token, boolean confirmed);
 
     /** What has become of a call or an SMS. */
-    Future<Report> report(WayKind way, String reference);
+    Future<Report> report(ContactMethodKind way, String reference);
 
     /** The latest calls or SMS to a number, newest first. Those of the last seconds may be missing. */
-    Future<List<Report>> latest(WayKind way, String number);
+    Future<List<Report>> latest(ContactMethodKind way, String number);
 
     /** As {@link io.tocsin.notify.Receiver#tryConnection}; may fail with any error. */
     default Future<Void> tryConnection() {

@@ -1,9 +1,7 @@
 package io.tocsin.notify.phone;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.Receiver;
@@ -15,8 +13,10 @@ import io.tocsin.notify.phone.PhoneProvider.Refusal;
 import io.tocsin.notify.phone.PhoneSender.Wording;
 import io.tocsin.oncall.service.PlainText;
 import io.tocsin.oncall.service.Ways;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.PhoneStore.Waiting;
 import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +54,7 @@ final class PhoneReceiver implements Receiver {
         this.services = services;
         this.logs = logs;
         this.ways = ways;
-        calls = settings.way() == WayKind.CALL;
+        calls = settings.way() == ContactMethodKind.CALL;
         takesAnswers = settings.phone().takesAnswers();
         sms = smsText(settings, services);
         smsWithoutReplies =
@@ -104,7 +104,7 @@ final class PhoneReceiver implements Receiver {
 
     /** What a call would say or an SMS would contain; needs no store. */
     static String preview(PhoneSettings.Way settings, ReceiverServices services, Notification one) {
-        if (settings.way() == WayKind.CALL) {
+        if (settings.way() == ContactMethodKind.CALL) {
             return CallText.GREETING
                     + CallText.sentences(new Summary(1, 0, List.of(one.alert())), settings.zone())
                     + (settings.phone().takesAnswers() ? CallText.KEYS : "");

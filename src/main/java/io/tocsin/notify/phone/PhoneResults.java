@@ -1,10 +1,10 @@
 package io.tocsin.notify.phone;
 
 import io.tocsin.model.Limit;
-import io.tocsin.model.Notification;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.ReceiverHealth.Fault;
 import io.tocsin.notify.phone.PhoneProvider.State;
+import io.tocsin.tracking.Notification;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.tocsin.notify.phone;
 
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.phone.PhoneProvider.Refusal;
 import io.tocsin.notify.phone.PhoneProvider.Report;
 import io.tocsin.notify.phone.PhoneProvider.State;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.recipients.ContactMethodKind;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -47,7 +47,7 @@ final class PhoneSender {
     private static final Duration CLOCKS = Duration.ofMinutes(1);
 
     private final String receiver;
-    private final WayKind way;
+    private final ContactMethodKind way;
     private final PhoneProvider provider;
     private final PhoneLogs logs;
 
@@ -104,7 +104,9 @@ final class PhoneSender {
     }
 
     private Future<Report> request(String number, boolean confirmed, String text, String token) {
-        return way == WayKind.CALL ? provider.call(number, text, token) : provider.sms(number, text, token, confirmed);
+        return way == ContactMethodKind.CALL
+                ? provider.call(number, text, token)
+                : provider.sms(number, text, token, confirmed);
     }
 
     private static Refusal.Scope scope(Throwable fault) {
@@ -167,7 +169,7 @@ final class PhoneSender {
         if (message.state.over()) {
             return awaitCallback(message);
         }
-        boolean call = way == WayKind.CALL;
+        boolean call = way == ContactMethodKind.CALL;
         Duration receipt = message.afterFailure ? RECEIPT_AFTER_FAILURE : RECEIPT;
         Duration longest = call ? LONGEST_CALL : message.plain ? RECEIPT_OF_PLAIN : receipt;
         if (age(message).compareTo(longest) >= 0) {
@@ -189,7 +191,7 @@ final class PhoneSender {
 
     /** The answer to a question can overtake the provider's callback; where its absence is a failure, it gets a moment to arrive. */
     private Future<PhoneMessage> awaitCallback(PhoneMessage over) {
-        boolean matters = way == WayKind.CALL
+        boolean matters = way == ContactMethodKind.CALL
                 ? over.plain || over.reached()
                 : over.plain && over.reached() && age(over).compareTo(RECEIPT_OF_PLAIN) < 0;
         if (!matters || !over.lacksCallback()) {
@@ -203,7 +205,7 @@ final class PhoneSender {
     /** Asks the provider, and ends a call that rings for alerts that are answered or silenced by now. */
     private Future<PhoneMessage> ask(PhoneMessage message) {
         return provider.report(way, message.reference)
-                .compose(report -> way == WayKind.CALL && !message.plain && report.state() == State.UNDER_WAY
+                .compose(report -> way == ContactMethodKind.CALL && !message.plain && report.state() == State.UNDER_WAY
                         ? cancelIfAnswered(message, report)
                         : Future.succeededFuture(report))
                 .compose(

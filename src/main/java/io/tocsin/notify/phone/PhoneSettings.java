@@ -1,11 +1,11 @@
 package io.tocsin.notify.phone;
 
 import io.tocsin.model.Loopback;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.WayServiceSettings;
 import io.tocsin.notify.WaySettings;
+import io.tocsin.recipients.ContactMethodKind;
 import java.net.URI;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -65,12 +65,12 @@ public record PhoneSettings(Account account, String link, int callsPerHour, int 
     }
 
     @Override
-    public Set<WayKind> ways() {
-        return account.calls() ? Set.of(WayKind.SMS, WayKind.CALL) : Set.of(WayKind.SMS);
+    public Set<ContactMethodKind> ways() {
+        return account.calls() ? Set.of(ContactMethodKind.SMS, ContactMethodKind.CALL) : Set.of(ContactMethodKind.SMS);
     }
 
     @Override
-    public WaySettings settings(String person, WayKind way, ZoneId zone) {
+    public WaySettings settings(String person, ContactMethodKind way, ZoneId zone) {
         return new Way(this, person, way, zone);
     }
 
@@ -79,7 +79,7 @@ public record PhoneSettings(Account account, String link, int callsPerHour, int 
      *
      * @param zone the time zone of the person
      */
-    public record Way(PhoneSettings phone, String person, WayKind way, ZoneId zone) implements WaySettings {
+    public record Way(PhoneSettings phone, String person, ContactMethodKind way, ZoneId zone) implements WaySettings {
         /** So slow that all that waits shares a message; {@link #perHour} bounds the costs. */
         @Override
         public Rate rate() {
@@ -88,7 +88,7 @@ public record PhoneSettings(Account account, String link, int callsPerHour, int 
 
         @Override
         public boolean confirmsTests(boolean signing) {
-            return way == WayKind.CALL
+            return way == ContactMethodKind.CALL
                     ? phone.takesAnswers()
                     : phone.takesAnswers() && phone.account.takesReplies()
                             || signing && MessageLinks.of(phone.link).reachPhones();
@@ -96,7 +96,7 @@ public record PhoneSettings(Account account, String link, int callsPerHour, int 
 
         /** The limit of this way. */
         int perHour() {
-            return way == WayKind.CALL ? phone.callsPerHour : phone.smsPerHour;
+            return way == ContactMethodKind.CALL ? phone.callsPerHour : phone.smsPerHour;
         }
     }
 }

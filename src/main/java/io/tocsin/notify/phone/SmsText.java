@@ -1,17 +1,17 @@
 package io.tocsin.notify.phone;
 
+import io.tocsin.display.EffectsText;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertNames;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.EffectsText;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Text;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.notify.TestPage;
 import io.tocsin.oncall.service.PlainText;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.Notification;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;

@@ -1,12 +1,9 @@
 package io.tocsin.notify.slack;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.connect.Connector;
 import io.tocsin.model.BoundedMap;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeText;
 import io.tocsin.notify.Callback;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.FencingCheck;
@@ -18,6 +15,9 @@ import io.tocsin.notify.dispatch.Backoff;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.platform.time.TimeText;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonObject;

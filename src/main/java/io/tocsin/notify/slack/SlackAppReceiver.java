@@ -1,9 +1,6 @@
 package io.tocsin.notify.slack;
 
 import io.tocsin.connect.Connector;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Secret;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.Endpoint;
@@ -13,6 +10,9 @@ import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.notify.template.Wording;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

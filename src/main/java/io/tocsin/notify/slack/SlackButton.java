@@ -1,12 +1,12 @@
 package io.tocsin.notify.slack;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.notify.Answer;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.TestPage;
+import io.tocsin.tracking.AlertPhase;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;

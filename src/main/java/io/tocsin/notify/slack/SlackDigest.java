@@ -1,11 +1,11 @@
 package io.tocsin.notify.slack;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Notification;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.notify.template.Wording;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.tocsin.notify.slack;
 
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;

@@ -2,11 +2,11 @@ package io.tocsin.notify.slack;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Text;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.TestPage;
 import io.tocsin.notify.template.Wording;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -145,7 +145,7 @@ final class SlackMessage {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
-    /** The address was checked by {@link io.tocsin.model.AlertLinks#web}, so nothing in it ends the link early. */
+    /** The address was checked by {@link io.tocsin.display.AlertLinks#web}, so nothing in it ends the link early. */
     static String linked(String url, String text) {
         return url.length() > 1_000
                 ? text + " " + SlackText.code(url, FIELD)

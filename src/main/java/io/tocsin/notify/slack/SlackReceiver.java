@@ -1,6 +1,5 @@
 package io.tocsin.notify.slack;
 
-import io.tocsin.model.Notification;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.Endpoint;
@@ -9,6 +8,7 @@ import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.notify.template.Wording;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

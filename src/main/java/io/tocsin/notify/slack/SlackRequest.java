@@ -1,8 +1,8 @@
 package io.tocsin.notify.slack;
 
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import io.tocsin.notify.HmacSha256;
+import io.tocsin.platform.secret.Secret;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;

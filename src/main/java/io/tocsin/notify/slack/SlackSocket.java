@@ -1,16 +1,16 @@
 package io.tocsin.notify.slack;
 
 import io.tocsin.bus.Address;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.WebSocketConnection;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.FencingCheck;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.platform.secret.Secret;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.DecodeException;

@@ -1,24 +1,23 @@
 package io.tocsin.notify.template;
 
 import com.samskivert.mustache.Mustache;
+import io.tocsin.display.AlertLinks;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertLinks;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.JobOutput;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Loopback;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Resolution;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Suppression;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.notify.TestPage;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
 import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -81,7 +80,7 @@ public final class MessageFields {
     /** A text that keeps its line breaks. */
     record Paragraph(String text) {}
 
-    /** An address that {@link io.tocsin.model.AlertLinks#web} has checked. */
+    /** An address that {@link io.tocsin.display.AlertLinks#web} has checked. */
     record Link(String url) {}
 
     /**
@@ -273,7 +272,8 @@ public final class MessageFields {
                 "quiet",
                 all.stream()
                                 .anyMatch(one -> one.isQuiet()
-                                        || one.change() == ChangeKind.RESOLVED && one.reason() == Reason.CONSEQUENCES)
+                                        || one.change() == ChangeKind.RESOLVED
+                                                && one.reason() == ChangeReason.CONSEQUENCES)
                         && all.stream().allMatch(one -> one.isQuiet() || !ChangeFilter.asks(one)));
         message.put("receiver", first.receiver());
         message.put("page", page());
@@ -315,9 +315,7 @@ public final class MessageFields {
         fields.put("status", open ? "firing" : "resolved");
         fields.put(
                 "change",
-                Suppression.isSilenceNotice(notification)
-                        ? "silenced"
-                        : NotificationText.happened(notification.change()));
+                notification.isSilenceNotice() ? "silenced" : NotificationText.happened(notification.change()));
         fields.put("message", alert.message());
         fields.put("detail", NotificationText.detail(notification));
         fields.put("value", finite(end == null ? alert.symptom().value() : end.value()));

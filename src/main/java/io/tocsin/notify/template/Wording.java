@@ -1,13 +1,13 @@
 package io.tocsin.notify.template;
 
-import io.tocsin.bus.LogFamily;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.notify.TestPage;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.tracking.Notification;
 import java.time.ZoneId;
 import java.util.HashSet;
 import java.util.List;

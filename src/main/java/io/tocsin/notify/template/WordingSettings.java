@@ -1,7 +1,7 @@
 package io.tocsin.notify.template;
 
-import io.tocsin.model.Secret;
 import io.tocsin.notify.ReceiverSettings.Mistake;
+import io.tocsin.platform.secret.Secret;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;

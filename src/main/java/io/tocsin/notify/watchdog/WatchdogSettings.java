@@ -1,6 +1,6 @@
 package io.tocsin.notify.watchdog;
 
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import java.time.Duration;
 
 /**

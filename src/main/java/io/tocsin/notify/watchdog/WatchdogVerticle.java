@@ -2,8 +2,6 @@ package io.tocsin.notify.watchdog;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.bus.LogFamily;
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.connect.Connector;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
@@ -13,6 +11,8 @@ import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.sources.TelemetryBatch;
 import io.tocsin.store.Outbox.FailedPage;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;

@@ -1,7 +1,7 @@
 package io.tocsin.notify.webhook;
 
-import io.tocsin.model.Secret;
 import io.tocsin.notify.ReceiverSettings.Mistake;
+import io.tocsin.platform.secret.Secret;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;

@@ -1,10 +1,7 @@
 package io.tocsin.notify.webhook;
 
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Sha256;
 import io.tocsin.notify.DeliveryResult;
@@ -14,6 +11,9 @@ import io.tocsin.notify.TestPage;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.notify.webhook.MessageWriter.Message;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

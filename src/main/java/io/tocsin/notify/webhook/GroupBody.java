@@ -1,15 +1,15 @@
 package io.tocsin.notify.webhook;
 
+import io.tocsin.display.AlertLinks;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertLinks;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Fingerprint;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Notification;
 import io.tocsin.model.SentLabels;
+import io.tocsin.notify.AlertmanagerFingerprint;
 import io.tocsin.notify.GroupReceiver.Group;
 import io.tocsin.notify.MessageLinks;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ final class GroupBody {
                             "endsAt",
                             alert.open() ? NO_END : alert.resolution().at().toString())
                     .put("generatorURL", link)
-                    .put("fingerprint", Fingerprint.of(labels));
+                    .put("fingerprint", AlertmanagerFingerprint.of(labels));
         }
     }
 

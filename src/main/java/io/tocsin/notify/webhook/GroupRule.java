@@ -1,6 +1,6 @@
 package io.tocsin.notify.webhook;
 
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Text;
 import io.tocsin.notify.GroupReceiver.Group;
 import io.tocsin.silence.MatcherSet;

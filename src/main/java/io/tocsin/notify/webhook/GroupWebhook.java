@@ -1,11 +1,11 @@
 package io.tocsin.notify.webhook;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.Notification;
 import io.tocsin.model.SentLabels;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.GroupReceiver;
 import io.tocsin.notify.ReceiverServices;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;

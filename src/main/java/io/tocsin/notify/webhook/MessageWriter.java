@@ -1,7 +1,5 @@
 package io.tocsin.notify.webhook;
 
-import io.tocsin.model.Notification;
-import io.tocsin.model.Secret;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.EncodedWords;
 import io.tocsin.notify.template.Medium;
@@ -9,6 +7,8 @@ import io.tocsin.notify.template.MessageFields;
 import io.tocsin.notify.template.MessageTemplate;
 import io.tocsin.notify.template.TextFormat;
 import io.tocsin.notify.template.Wording;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;

@@ -1,8 +1,5 @@
 package io.tocsin.notify.webhook;
 
-import io.tocsin.model.Notification;
-import io.tocsin.model.Secret;
-import io.tocsin.model.Tokens;
 import io.tocsin.notify.AckTokens;
 import io.tocsin.notify.AnswerPaths;
 import io.tocsin.notify.DeliveryResult;
@@ -11,6 +8,9 @@ import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.platform.secret.Tokens;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

@@ -1,8 +1,6 @@
 package io.tocsin.notify.webhook;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Sha256;
 import io.tocsin.notify.AckTokens;
 import io.tocsin.notify.Answer;
@@ -14,6 +12,8 @@ import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.TestPage;
 import io.tocsin.notify.template.MessageFields;
 import io.tocsin.notify.webhook.MessageWriter.Message;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

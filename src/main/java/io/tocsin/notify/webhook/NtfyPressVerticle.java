@@ -1,7 +1,6 @@
 package io.tocsin.notify.webhook;
 
 import io.tocsin.bus.Address;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.connect.Connector;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Text;
@@ -10,6 +9,7 @@ import io.tocsin.notify.Answer;
 import io.tocsin.notify.ButtonPresses;
 import io.tocsin.notify.KindContext;
 import io.tocsin.oncall.service.PlainText;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonObject;

@@ -1,12 +1,7 @@
 package io.tocsin.notify.webhook;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Alert;
 import io.tocsin.model.BoundedMap;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Secret;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.DeliveryResult.Delivered;
 import io.tocsin.notify.Endpoint;
@@ -18,7 +13,11 @@ import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.notify.template.Wording;
 import io.tocsin.notify.webhook.MessageWriter.Message;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -102,7 +101,7 @@ final class OpsgenieReceiver implements Receiver {
                 && one.createdAt().isBefore(again)) {
             return Future.succeededFuture(new DeliveryResult.Skip("the incident has notified people again since"));
         }
-        if (Incident.isTaken(one)) {
+        if (one.isTaken()) {
             return then(create(one), () -> act(one, "acknowledge"));
         }
         return switch (one.change()) {

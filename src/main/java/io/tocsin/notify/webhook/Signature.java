@@ -1,8 +1,8 @@
 package io.tocsin.notify.webhook;
 
-import io.tocsin.model.Secret;
 import io.tocsin.model.Sha256;
 import io.tocsin.notify.webhook.MessageWriter.Message;
+import io.tocsin.platform.secret.Secret;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;

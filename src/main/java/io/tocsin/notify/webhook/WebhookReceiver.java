@@ -1,8 +1,5 @@
 package io.tocsin.notify.webhook;
 
-import io.tocsin.bus.LogFamily;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Sha256;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
@@ -18,7 +15,10 @@ import io.tocsin.notify.template.MessageTemplate;
 import io.tocsin.notify.template.TextFormat;
 import io.tocsin.notify.template.Wording;
 import io.tocsin.notify.webhook.MessageWriter.Message;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;

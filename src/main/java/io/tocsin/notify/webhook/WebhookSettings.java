@@ -1,12 +1,12 @@
 package io.tocsin.notify.webhook;
 
-import io.tocsin.model.Secret;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.template.Medium;
 import io.tocsin.notify.template.TemplateCheck;
 import io.tocsin.notify.template.TextFormat;
 import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.store.outbox.ChangeFilter;
 import io.tocsin.store.outbox.DeliveryTraits;
 import java.net.URI;

@@ -4,11 +4,11 @@ import static com.fasterxml.jackson.annotation.JsonFormat.Feature.READ_UNKNOWN_E
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Sha256;
 import io.tocsin.notify.webpush.PushDevices.Subscription;
 import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.platform.json.Required;
+import io.tocsin.platform.secret.Secret;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;

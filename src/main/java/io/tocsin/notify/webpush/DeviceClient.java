@@ -1,13 +1,13 @@
 package io.tocsin.notify.webpush;
 
 import io.tocsin.model.Text;
-import io.tocsin.model.Tokens;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.notify.webpush.PushDevices.Subscription;
+import io.tocsin.platform.secret.Tokens;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.tocsin.notify.webpush;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.service.Ways;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.recipients.ContactMethodKind;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.Objects;
@@ -31,7 +31,7 @@ final class DeviceRegistry {
                 .compose(before -> before == null || before.person().equals(device.person())
                         ? Future.succeededFuture()
                         : ended(before, OTHER_PERSON))
-                .compose(done -> ways.report(device.person(), WayKind.PUSH, null));
+                .compose(done -> ways.report(device.person(), ContactMethodKind.PUSH, null));
     }
 
     /** Replaces the subscription of a device, which keeps its name and its age. */
@@ -75,7 +75,7 @@ final class DeviceRegistry {
                 result.text());
         String notice = "Push notifications from Tocsin to " + device.name() + " are refused" + missed
                 + ". How to reach me says why.";
-        return ways.tellElsewhere(device.person(), WayKind.PUSH, notice);
+        return ways.tellElsewhere(device.person(), ContactMethodKind.PUSH, notice);
     }
 
     /** Removes a device on request. */
@@ -102,19 +102,19 @@ final class DeviceRegistry {
         String notice = device.name() + " gets no more push notifications from Tocsin: " + why
                 + ". Switch them on again under How to reach me.";
         return report(device.person())
-                .compose(reported -> ways.tellElsewhere(device.person(), WayKind.PUSH, notice))
+                .compose(reported -> ways.tellElsewhere(device.person(), ContactMethodKind.PUSH, notice))
                 .otherwiseEmpty(); // the person may have left oncall.people
     }
 
     /** Reports whether push reaches a person. Never fails: the next delivery finds the same, and reports again. */
     Future<Void> report(String person) {
         return problem(person)
-                .compose(found -> ways.report(person, WayKind.PUSH, found)
+                .compose(found -> ways.report(person, ContactMethodKind.PUSH, found)
                         // a change that was made meanwhile may have been reported before this
                         .compose(reported -> problem(person))
                         .compose(present -> Objects.equals(present, found)
                                 ? Future.<Void>succeededFuture()
-                                : ways.report(person, WayKind.PUSH, present)))
+                                : ways.report(person, ContactMethodKind.PUSH, present)))
                 .otherwiseEmpty();
     }
 

@@ -1,8 +1,8 @@
 package io.tocsin.notify.webpush;
 
-import io.tocsin.model.Notification;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.DeliveryResult.Retry;
+import io.tocsin.tracking.Notification;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

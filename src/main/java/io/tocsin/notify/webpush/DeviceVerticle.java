@@ -2,14 +2,14 @@ package io.tocsin.notify.webpush;
 
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
-import io.tocsin.model.Tokens;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.oncall.service.Ways;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.platform.secret.Tokens;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonArray;

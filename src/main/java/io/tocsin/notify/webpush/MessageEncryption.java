@@ -1,7 +1,7 @@
 package io.tocsin.notify.webpush;
 
 import io.tocsin.model.Sha256;
-import io.tocsin.model.Tokens;
+import io.tocsin.platform.secret.Tokens;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

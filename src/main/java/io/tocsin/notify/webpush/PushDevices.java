@@ -1,6 +1,6 @@
 package io.tocsin.notify.webpush;
 
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.function.Predicate;

@@ -1,8 +1,8 @@
 package io.tocsin.notify.webpush;
 
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.WaySettings;
 import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.Duration;
 import java.time.ZoneId;
 
@@ -14,8 +14,8 @@ import java.time.ZoneId;
  */
 public record PushWaySettings(String person, ZoneId zone, WebPushSettings push) implements WaySettings {
     @Override
-    public WayKind way() {
-        return WayKind.PUSH;
+    public ContactMethodKind way() {
+        return ContactMethodKind.PUSH;
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.tocsin.notify.webpush;
 
-import io.tocsin.model.Tokens;
+import io.tocsin.platform.secret.Tokens;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

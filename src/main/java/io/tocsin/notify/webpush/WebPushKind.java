@@ -1,6 +1,5 @@
 package io.tocsin.notify.webpush;
 
-import io.tocsin.model.Notification;
 import io.tocsin.notify.KindContext;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.notify.NotifyPorts;
@@ -14,6 +13,7 @@ import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.StartFailure;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.store.DocumentKind;
+import io.tocsin.tracking.Notification;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,5 @@
 package io.tocsin.notify.webpush;
 
-import io.tocsin.model.Notification;
 import io.tocsin.model.Text;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
@@ -13,6 +12,7 @@ import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.service.PlainText;
 import io.tocsin.oncall.service.Ways;
 import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.tocsin.notify.webpush;
 
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.WayServiceSettings;
 import io.tocsin.notify.WaySettings;
+import io.tocsin.recipients.ContactMethodKind;
 import java.net.URI;
 import java.time.ZoneId;
 import java.util.List;
@@ -28,12 +28,12 @@ public record WebPushSettings(String contact, List<String> services) implements 
     }
 
     @Override
-    public Set<WayKind> ways() {
-        return Set.of(WayKind.PUSH);
+    public Set<ContactMethodKind> ways() {
+        return Set.of(ContactMethodKind.PUSH);
     }
 
     @Override
-    public WaySettings settings(String person, WayKind way, ZoneId zone) {
+    public WaySettings settings(String person, ContactMethodKind way, ZoneId zone) {
         return new PushWaySettings(person, zone, this);
     }
 

@@ -2,7 +2,6 @@ package io.tocsin.oncall.service;
 
 import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
-import io.tocsin.model.Silence;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Rota;
@@ -10,6 +9,7 @@ import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.call.StartFailure;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.silence.Silence;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.Store;

@@ -23,7 +23,7 @@ public interface OnCallRequests {
     /**
      * Creates a takeover.
      *
-     * @param request unchecked: {@code created_by} and the keys of {@link io.tocsin.bus.CommandKeys#TAKEOVER}
+     * @param request unchecked: {@code created_by} and the keys of {@link io.tocsin.serve.CommandKeys#TAKEOVER}
      */
     Future<TakeoverEntry> takeOver(JsonObject request, AccountScope scope);
 

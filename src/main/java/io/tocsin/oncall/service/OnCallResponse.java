@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Takeover;
 import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.Shift;
 import io.tocsin.platform.json.OrEmpty;
+import io.tocsin.recipients.RotaOverride;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -98,7 +98,7 @@ public record OnCallResponse(
             @JsonUnwrapped Absence absence, @JsonUnwrapped AbsenceEffects effects) {}
 
     /**
-     * A {@link Takeover}.
+     * A {@link RotaOverride}.
      *
      * @param swapId only in the list of all, and only if it is half of a swap; else null
      */
@@ -110,12 +110,12 @@ public record OnCallResponse(
             Instant endsAt,
             String createdBy,
             @JsonInclude(JsonInclude.Include.NON_NULL) String swapId) {
-        static TakeoverEntry of(Takeover one) {
+        static TakeoverEntry of(RotaOverride one) {
             return of(one, null);
         }
 
         /** @param swap null for none */
-        static TakeoverEntry of(Takeover one, Swap swap) {
+        static TakeoverEntry of(RotaOverride one, Swap swap) {
             return new TakeoverEntry(
                     one.id(),
                     one.rota(),

@@ -5,9 +5,7 @@ import io.tocsin.membership.IdPrefix;
 import io.tocsin.membership.MemberRefresh;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Takeover;
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeParser;
 import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallSettings;
@@ -27,6 +25,8 @@ import io.tocsin.oncall.service.OnCallResponse.TakeoverEntry;
 import io.tocsin.oncall.service.PersonResponse.LastReached;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.time.TimeParser;
+import io.tocsin.recipients.RotaOverride;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.RotaLookup;
@@ -60,7 +60,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     private static final Duration HORIZON = Duration.ofDays(92);
 
     private final OnCall onCall;
-    private final RecordStore<Takeover> store;
+    private final RecordStore<RotaOverride> store;
     private final DocumentStore documents;
     private final Ownership ownership;
     private final Supplier<Instant> clock;
@@ -75,7 +75,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
 
     OnCallVerticle(
             OnCall onCall,
-            RecordStore<Takeover> store,
+            RecordStore<RotaOverride> store,
             DocumentStore documents,
             Ownership ownership,
             Supplier<Instant> clock,
@@ -86,7 +86,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     /** @param patience how long a change waits for members that do not answer */
     OnCallVerticle(
             OnCall onCall,
-            RecordStore<Takeover> store,
+            RecordStore<RotaOverride> store,
             DocumentStore documents,
             Ownership ownership,
             Supplier<Instant> clock,
@@ -186,7 +186,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
 
     @Override
     public Future<TakeoverEntry> takeOver(JsonObject request, AccountScope scope) {
-        Takeover takeover = new TakeoverRequest(request, onCall.settings(), onCall.get(), times()).read();
+        RotaOverride takeover = new TakeoverRequest(request, onCall.settings(), onCall.get(), times()).read();
         return onCall.takeovers().size() >= MAX_TAKEOVERS
                 ? failed(Failure.CONFLICT, "there are " + MAX_TAKEOVERS + " takeovers already; end some")
                 : allowed(takeover.rota(), scope)
@@ -200,7 +200,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     public Future<TakeoverEntry> endTakeover(String id, AccountScope scope) {
         // another member may have created it a moment ago
         return shared.refresh()
-                .compose(fresh -> IdPrefix.find(onCall.takeovers(), Takeover::id, id, "takeover"))
+                .compose(fresh -> IdPrefix.find(onCall.takeovers(), RotaOverride::id, id, "takeover"))
                 .compose(found -> allowed(found.rota(), scope).map(found))
                 .map(this::ended)
                 .compose(ended -> save(ended).map(saved -> TakeoverEntry.of(ended)));
@@ -243,10 +243,10 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     }
 
     /** The store ignores a change that is older than what it has, and that of a swap may lie a moment ahead. */
-    private Takeover ended(Takeover takeover) {
-        Takeover ended = takeover.endedAt(clock.get());
+    private RotaOverride ended(RotaOverride takeover) {
+        RotaOverride ended = takeover.endedAt(clock.get());
         return ended.updatedAt().isBefore(takeover.updatedAt())
-                ? new Takeover(
+                ? new RotaOverride(
                         ended.id(),
                         ended.rota(),
                         ended.person(),
@@ -275,9 +275,9 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     }
 
     /** @param known the takeovers from which the shifts of the swap were computed */
-    private Future<SwapEntry> saveUnlessChanged(Swap swap, List<Takeover> known) {
+    private Future<SwapEntry> saveUnlessChanged(Swap swap, List<RotaOverride> known) {
         Instant now = clock.get();
-        Set<Takeover> rivals = swap.rivals(known, now);
+        Set<RotaOverride> rivals = swap.rivals(known, now);
         return Future.fromCompletionStage(
                         store.saveAllIf(
                                 swap.both(), stored -> swap.rivals(stored, now).equals(rivals)),
@@ -304,13 +304,13 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
                         .map(inForce -> SwapEntry.of(ended)));
     }
 
-    private Future<Void> save(Takeover takeover) {
+    private Future<Void> save(RotaOverride takeover) {
         return Future.fromCompletionStage(store.save(takeover), context)
                 .compose(saved -> putInForce(List.of(takeover)));
     }
 
     /** Puts stored takeovers in force here, also if they cannot be read again, and on all members that answer. */
-    private Future<Void> putInForce(List<Takeover> stored) {
+    private Future<Void> putInForce(List<RotaOverride> stored) {
         return shared.refresh()
                 .recover(unreadable -> vertx.executeBlocking(() -> {
                     onCall.put(stored, clock.get());
@@ -344,7 +344,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
         Instant now = clock.get();
         Recipients recipients = onCall.get();
         OnCallSettings settings = onCall.settings();
-        List<Takeover> takeovers = onCall.takeovers();
+        List<RotaOverride> takeovers = onCall.takeovers();
         Map<String, Swap> swaps = Swap.among(takeovers);
         return new OnCallResponse(
                 settings.rotas().values().stream()

@@ -1,6 +1,5 @@
 package io.tocsin.oncall.service;
 
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.StoredWays;
@@ -9,6 +8,7 @@ import io.tocsin.oncall.StoredWays.Report;
 import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.platform.json.OrEmpty;
 import io.tocsin.platform.json.Required;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -87,8 +87,8 @@ final class PersonDocument {
 
     StoredWays ways() {
         WaysJson ways = JsonBinder.fromJson(json, WaysJson.class);
-        Map<WayKind, Report> reports = new EnumMap<>(WayKind.class);
-        for (WayKind way : WayKind.values()) {
+        Map<ContactMethodKind, Report> reports = new EnumMap<>(ContactMethodKind.class);
+        for (ContactMethodKind way : ContactMethodKind.values()) {
             reports.compute(way, (_, _) -> ways.reports().get(way.wire()));
         }
         return new StoredWays(

@@ -1,13 +1,13 @@
 package io.tocsin.oncall.service;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.service.PlainText.Purpose;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -46,7 +46,7 @@ record PersonMessages(OnCall onCall, DocumentStore documents, TestMessages messa
                         ways.offered().stream().filter(one -> ways.problem(one).isEmpty()));
         List<String> receivers = Stream.concat(chosen, others)
                 .distinct()
-                .filter(one -> !one.equals(WayKind.CALL.receiver(person)) && allowed.test(one))
+                .filter(one -> !one.equals(ContactMethodKind.CALL.receiver(person)) && allowed.test(one))
                 .toList();
         return tell(person, title, text, receivers);
     }
@@ -103,8 +103,8 @@ record PersonMessages(OnCall onCall, DocumentStore documents, TestMessages messa
 
     /** Null unless the receiver needs one. */
     private String number(String person, String receiver) {
-        return WayKind.of(receiver)
-                .filter(WayKind::needsNumber)
+        return ContactMethodKind.of(receiver)
+                .filter(ContactMethodKind::needsNumber)
                 .flatMap(any -> onCall.ways(person))
                 .map(PersonWays::number)
                 .orElse(null);

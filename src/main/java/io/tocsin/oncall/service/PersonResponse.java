@@ -3,10 +3,10 @@ package io.tocsin.oncall.service;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.tocsin.model.Severity;
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings.Defaults;
 import io.tocsin.oncall.PersonWays;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -120,7 +120,7 @@ public record PersonResponse(
     }
 
     private static String wayOf(String receiver) {
-        return WayKind.of(receiver).map(WayKind::wire).orElse(null);
+        return ContactMethodKind.of(receiver).map(ContactMethodKind::wire).orElse(null);
     }
 
     private static ChosenMethod chosen(PersonWays person, Contact one) {

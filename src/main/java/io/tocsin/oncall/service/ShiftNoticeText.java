@@ -4,13 +4,13 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Headline;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Silence;
-import io.tocsin.model.Takeover;
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeText;
 import io.tocsin.oncall.Duty;
 import io.tocsin.oncall.KnownDuties.News;
 import io.tocsin.oncall.KnownDuties.Plan;
+import io.tocsin.platform.time.TimeText;
+import io.tocsin.recipients.RotaOverride;
+import io.tocsin.silence.Silence;
 import io.tocsin.store.AlertSummary;
 import io.tocsin.store.History;
 import io.tocsin.store.ProblemFolding;
@@ -217,7 +217,7 @@ final class ShiftNoticeText {
         }
         return plan.takeovers().stream()
                 .filter(one -> Duty.of(one).overlaps(duty))
-                .max(Comparator.comparing(Takeover::updatedAt))
+                .max(Comparator.comparing(RotaOverride::updatedAt))
                 .map(one -> " (override"
                         + (one.person().equals(plan.person()) || one.person().equals(one.createdBy())
                                 ? ""

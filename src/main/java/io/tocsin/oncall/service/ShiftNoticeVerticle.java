@@ -1,8 +1,5 @@
 package io.tocsin.oncall.service;
 
-import io.tocsin.bus.LogFamily;
-import io.tocsin.model.Silence;
-import io.tocsin.model.Takeover;
 import io.tocsin.model.Text;
 import io.tocsin.oncall.Duty;
 import io.tocsin.oncall.KnownDuties;
@@ -15,6 +12,9 @@ import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.Schedule;
 import io.tocsin.oncall.TimeOff;
 import io.tocsin.platform.call.Port;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.recipients.RotaOverride;
+import io.tocsin.silence.Silence;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.History;
 import io.vertx.core.Future;
@@ -70,7 +70,7 @@ final class ShiftNoticeVerticle extends VerticleBase {
     /** The duties of all people from the beginning of a day on, and what they follow from. */
     private record Outlook(
             Map<String, Rota> rotas,
-            List<Takeover> takeovers,
+            List<RotaOverride> takeovers,
             TimeOff timeOff,
             Set<String> serving,
             boolean onlyCovers,
@@ -202,7 +202,7 @@ final class ShiftNoticeVerticle extends VerticleBase {
             Map<String, Rota> rotas, TimeOff timeOff, Set<String> serving, boolean onlyCovers, Instant now) {
         Instant today = now.truncatedTo(ChronoUnit.DAYS);
         Instant until = today.plus(AHEAD);
-        List<Takeover> takeovers = onCall.takeovers();
+        List<RotaOverride> takeovers = onCall.takeovers();
         if (outlook == null
                 || !outlook.until.equals(until)
                 || !outlook.rotas.equals(rotas)

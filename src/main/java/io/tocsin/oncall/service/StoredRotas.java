@@ -1,11 +1,11 @@
 package io.tocsin.oncall.service;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.RotaChange;
 import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.RotaLookup;
 import java.time.Instant;

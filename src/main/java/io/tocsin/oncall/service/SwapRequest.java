@@ -1,8 +1,6 @@
 package io.tocsin.oncall.service;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.model.Takeover;
-import io.tocsin.model.TimeParser;
 import io.tocsin.oncall.Duty;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Rota;
@@ -10,6 +8,8 @@ import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.Shift;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.RequestFields;
+import io.tocsin.platform.time.TimeParser;
+import io.tocsin.recipients.RotaOverride;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,7 +76,7 @@ final class SwapRequest {
     /** Of overrides at one time the latest counts, and the clock of another member may have been ahead. */
     private Instant afterAllOthers(Rota rota) {
         Instant at = times.now().truncatedTo(ChronoUnit.MICROS);
-        for (Takeover one : recipients.takeovers()) {
+        for (RotaOverride one : recipients.takeovers()) {
             if (one.rota().equals(rota.name()) && !one.updatedAt().isBefore(at)) {
                 at = one.updatedAt().plus(1, ChronoUnit.MICROS);
             }

@@ -1,14 +1,14 @@
 package io.tocsin.oncall.service;
 
-import io.tocsin.bus.CommandKeys;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Takeover;
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeParser;
 import io.tocsin.oncall.Duty;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.platform.call.RequestFields;
+import io.tocsin.platform.time.TimeParser;
+import io.tocsin.recipients.RotaOverride;
+import io.tocsin.serve.CommandKeys;
 import io.vertx.core.json.JsonObject;
 import java.text.Normalizer;
 import java.time.DateTimeException;
@@ -31,7 +31,7 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
     /** The rota that the shipped rules name. */
     private static final String USUAL = "oncall";
 
-    Takeover read() {
+    RotaOverride read() {
         String createdBy = RequestFields.text(body, "created_by", MAX_NAME, true);
         String rota = rota(settings, RequestFields.text(body, "rota", MAX_NAME, false));
         Instant now = times.now();
@@ -48,12 +48,12 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
         }
         String person = person(recipients, "person", RequestFields.text(body, "person", MAX_NAME, false), createdBy);
         Absences.requirePresent(recipients, person, new Duty(rota, startsAt, endsAt), times);
-        return new Takeover(UUID.randomUUID().toString(), rota, person, startsAt, endsAt, createdBy, now);
+        return new RotaOverride(UUID.randomUUID().toString(), rota, person, startsAt, endsAt, createdBy, now);
     }
 
     /** The stored takeover that a new one only repeats, as the retry of a request does, with no later one in its way. */
-    static Optional<Takeover> repeatedBy(Takeover asked, Collection<Takeover> stored) {
-        List<Takeover> rivals = stored.stream()
+    static Optional<RotaOverride> repeatedBy(RotaOverride asked, Collection<RotaOverride> stored) {
+        List<RotaOverride> rivals = stored.stream()
                 .filter(one -> one.rota().equals(asked.rota())
                         && one.startsAt().isBefore(asked.endsAt())
                         && asked.startsAt().isBefore(one.endsAt()))

@@ -1,17 +1,17 @@
 package io.tocsin.oncall.service;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Limit;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Severity;
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OwnContacts;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.History;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.NotificationState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -70,7 +70,7 @@ record TestPageTargets(OnCall onCall, History history, Supplier<Set<String>> rou
 
     /** A suppressed alert waits for nobody, but a reply "ack" to the SMS of a test would acknowledge it, and it would never page again. */
     private boolean takesReply(Alert alert, String person, Instant now) {
-        String sms = WayKind.SMS.receiver(person);
+        String sms = ContactMethodKind.SMS.receiver(person);
         return onCall.get().receivers().contains(sms)
                 && history.notifications(alert.id()).stream()
                         .filter(one -> one.receiver().equals(sms) && one.state() != NotificationState.SKIPPED)

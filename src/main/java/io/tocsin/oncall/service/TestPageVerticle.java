@@ -1,6 +1,5 @@
 package io.tocsin.oncall.service;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.PersonSettings.QuietHours;
@@ -8,6 +7,7 @@ import io.tocsin.oncall.Schedule;
 import io.tocsin.oncall.TestPageTimes;
 import io.tocsin.oncall.TestPageTimes.Handover;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.log.LogFamily;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;

@@ -4,7 +4,6 @@ import io.tocsin.bus.Failure;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings;
@@ -13,6 +12,7 @@ import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.StoredWays.Choice;
 import io.tocsin.oncall.service.PlainText.Purpose;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.recipients.ContactMethodKind;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
 import java.security.SecureRandom;
@@ -128,7 +128,9 @@ final class WayChanges implements WayRequests {
             String receiver = offered.contains(name) ? name : person.name() + "/" + name;
             if (!offered.contains(receiver)) {
                 List<String> allowed = offered.stream()
-                        .map(one -> WayKind.of(one).map(WayKind::wire).orElse(one))
+                        .map(one -> ContactMethodKind.of(one)
+                                .map(ContactMethodKind::wire)
+                                .orElse(one))
                         .toList();
                 throw new IllegalArgumentException(
                         name + " is not set up for " + person.name() + DidYouMean.hint(name, allowed));
@@ -148,14 +150,16 @@ final class WayChanges implements WayRequests {
     }
 
     @Override
-    public Future<PersonResponse> sendCode(String person, String written, WayKind asked) {
+    public Future<PersonResponse> sendCode(String person, String written, ContactMethodKind asked) {
         return then(person, known -> {
             String number = field("phone", () -> PersonSettings.number(written));
             ReplyException foreign = unlessAllowed(number);
             if (foreign != null) {
                 throw foreign;
             }
-            WayKind way = (asked == null ? Stream.of(WayKind.SMS, WayKind.CALL) : Stream.of(asked))
+            ContactMethodKind way = (asked == null
+                            ? Stream.of(ContactMethodKind.SMS, ContactMethodKind.CALL)
+                            : Stream.of(asked))
                     .filter(known.configured().ways()::contains)
                     .findFirst()
                     .orElseThrow(() -> Refusals.of(
@@ -173,8 +177,8 @@ final class WayChanges implements WayRequests {
                         document.set(pending);
                         return null;
                     })
-                    .onSuccess(stored ->
-                            send(person, pending, way == WayKind.CALL ? String.join(" ", code.split("")) : code));
+                    .onSuccess(stored -> send(
+                            person, pending, way == ContactMethodKind.CALL ? String.join(" ", code.split("")) : code));
         });
     }
 
@@ -253,8 +257,8 @@ final class WayChanges implements WayRequests {
         document.set((PendingNumber) null);
         document.set(document.ways()
                 .withPhone(pending.number())
-                .with(WayKind.SMS, null)
-                .with(WayKind.CALL, null));
+                .with(ContactMethodKind.SMS, null)
+                .with(ContactMethodKind.CALL, null));
         return null;
     }
 

@@ -1,12 +1,12 @@
 package io.tocsin.oncall.service;
 
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.StoredWays.Report;
+import io.tocsin.platform.log.LogFamily;
+import io.tocsin.recipients.ContactMethodKind;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +47,7 @@ final class WayReports implements Ways {
     }
 
     @Override
-    public Future<Void> report(String person, WayKind way, String problem) {
+    public Future<Void> report(String person, ContactMethodKind way, String problem) {
         String why = plain(problem);
         return store.find(person).compose(ways -> {
             Report report =
@@ -89,12 +89,13 @@ final class WayReports implements Ways {
     }
 
     @Override
-    public Future<Void> tellElsewhere(String person, WayKind about, String text) {
+    public Future<Void> tellElsewhere(String person, ContactMethodKind about, String text) {
         return store.find(person).map(ways -> {
             List<String> others = Stream.concat(
                             ways.contacts().stream().map(Contact::receiver), ways.offered().stream())
                     .distinct()
-                    .filter(one -> !one.equals(about.receiver(person)) && !one.equals(WayKind.CALL.receiver(person)))
+                    .filter(one ->
+                            !one.equals(about.receiver(person)) && !one.equals(ContactMethodKind.CALL.receiver(person)))
                     .filter(one -> ways.problem(one).isEmpty())
                     .toList();
             tell(ways, others, text);
@@ -118,7 +119,9 @@ final class WayReports implements Ways {
 
     /** A text for a way or receiver of a person, with the number if that needs it. */
     static PlainText text(PersonWays ways, String receiver, PlainText.Purpose purpose, String text) {
-        boolean byPhone = WayKind.of(receiver).filter(WayKind::needsNumber).isPresent();
+        boolean byPhone = ContactMethodKind.of(receiver)
+                .filter(ContactMethodKind::needsNumber)
+                .isPresent();
         return new PlainText(purpose, text, byPhone ? ways.number() : null);
     }
 }

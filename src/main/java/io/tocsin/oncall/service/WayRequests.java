@@ -1,6 +1,6 @@
 package io.tocsin.oncall.service;
 
-import io.tocsin.model.WayKind;
+import io.tocsin.recipients.ContactMethodKind;
 import io.vertx.core.Future;
 import java.util.List;
 
@@ -30,7 +30,7 @@ public interface WayRequests {
      *
      * @param way by which it is sent; null for an SMS, or a call if only calls are set up
      */
-    Future<PersonResponse> sendCode(String person, String number, WayKind way);
+    Future<PersonResponse> sendCode(String person, String number, ContactMethodKind way);
 
     /** Confirms the number to which the last code was sent. */
     Future<PersonResponse> confirm(String person, String code);

@@ -1,6 +1,6 @@
 package io.tocsin.oncall.service;
 
-import io.tocsin.model.WayKind;
+import io.tocsin.recipients.ContactMethodKind;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public interface Ways {
      * @param problem for people, without the number, to follow the name of the way: {@code is not switched on on any device}; null if
      *     the way works
      */
-    Future<Void> report(String person, WayKind way, String problem);
+    Future<Void> report(String person, ContactMethodKind way, String problem);
 
     /**
      * The same for a receiver of the person that is no way, such as a mailbox. It works until such a report.
@@ -41,5 +41,5 @@ public interface Ways {
      *
      * @param about the way that is not used for it
      */
-    Future<Void> tellElsewhere(String person, WayKind about, String text);
+    Future<Void> tellElsewhere(String person, ContactMethodKind about, String text);
 }

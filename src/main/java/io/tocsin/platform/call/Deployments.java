@@ -1,6 +1,6 @@
 package io.tocsin.platform.call;
 
-import io.tocsin.bus.LogFamily;
+import io.tocsin.platform.log.LogFamily;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

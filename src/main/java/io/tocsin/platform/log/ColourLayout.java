@@ -2,7 +2,6 @@ package io.tocsin.platform.log;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.LayoutBase;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import java.time.Instant;
 import java.time.ZoneId;

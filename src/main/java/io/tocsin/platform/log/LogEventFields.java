@@ -3,8 +3,6 @@ package io.tocsin.platform.log;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
-import io.tocsin.bus.LogBlock;
-import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import java.util.ArrayList;
 import java.util.Arrays;

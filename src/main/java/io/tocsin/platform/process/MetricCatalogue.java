@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
-import io.tocsin.model.RuleInfo;
+import io.tocsin.display.RuleInfo;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.tocsin.platform.process;
 
-import io.tocsin.bus.LogFamily;
+import io.tocsin.platform.log.LogFamily;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;

@@ -1,6 +1,7 @@
 /**
  * Connects the Java process with its host: signals, systemd, the heap and the metrics of the process. This package
- * starts no part of the appliance, and outside of {@code platform} it may import only {@code bus} and {@code model}.
+ * starts no part of the appliance, and outside of {@code platform} it may import only {@code bus}, {@code model} and
+ * {@code display}.
  *
  * <h2>Where things are</h2>
  *

@@ -5,9 +5,9 @@ import static io.tocsin.platform.settings.Key.Attribute.ENTRY;
 import static io.tocsin.platform.settings.Key.Attribute.NAMES;
 
 import io.tocsin.model.DidYouMean;
-import io.tocsin.model.Secret;
-import io.tocsin.model.TargetName;
 import io.tocsin.model.Text;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.recipients.DerivedReceiverName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -206,7 +206,7 @@ public final class ConfigSection implements AutoCloseable {
 
     /** Reports this entry if its name cannot be shown, used in a route or set from outside the file. */
     private void checkName(Pattern allowed) {
-        if (path.startsWith("receivers.") && TargetName.of(name).isPresent()) {
+        if (path.startsWith("receivers.") && DerivedReceiverName.of(name).isPresent()) {
             return;
         }
         String variable = ConfigVariables.in(name);

@@ -1,6 +1,6 @@
 package io.tocsin.platform.settings;
 
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

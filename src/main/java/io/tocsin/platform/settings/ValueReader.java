@@ -14,9 +14,9 @@ import static io.tocsin.platform.settings.Key.Attribute.SYNONYM;
 import static io.tocsin.platform.settings.Key.Attribute.WORDS;
 
 import io.tocsin.model.DidYouMean;
-import io.tocsin.model.FileText;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
+import io.tocsin.platform.files.FileText;
+import io.tocsin.platform.secret.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

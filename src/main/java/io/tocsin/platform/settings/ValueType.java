@@ -1,9 +1,9 @@
 package io.tocsin.platform.settings;
 
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.DidYouMean;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Text;
-import io.tocsin.model.WeekTime;
+import io.tocsin.platform.time.WeekTime;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;

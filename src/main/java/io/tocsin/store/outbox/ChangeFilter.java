@@ -2,14 +2,12 @@ package io.tocsin.store.outbox;
 
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Circumstance;
-import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
-import io.tocsin.model.Suppression;
-import io.tocsin.model.WayKind;
 import io.tocsin.model.Wire;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.Notification;
 import java.util.Optional;
 
 /** Which changes of an alert a kind of receiver needs. Real and simulated receivers both ask here. Recordings store the names. */
@@ -88,16 +86,14 @@ public enum ChangeFilter implements Wire {
     private String phone(Notification one, String unknown) {
         Ack ack = one.alert().ack();
         boolean acknowledges = one.change() == ChangeKind.ACKNOWLEDGED;
-        WayKind way = this == CALLS ? WayKind.CALL : WayKind.SMS;
+        ContactMethodKind way = this == CALLS ? ContactMethodKind.CALL : ContactMethodKind.SMS;
         if (acknowledges && ack != null && way.receiver(ack.by()).equals(one.receiver())) {
             return ack.by() + " has acknowledged it";
         }
         // for a team that is affected late, brought in by a label or silenced by another, the SMS is the only word of
         // its outage
         boolean onlyWord = this == SMS
-                && (Incident.isTaken(one)
-                        || one.routed() && Suppression.isSilenceNotice(one)
-                        || one.has(Circumstance.Kind.NEW_LABEL));
+                && (one.isTaken() || one.routed() && one.isSilenceNotice() || one.has(Circumstance.Kind.NEW_LABEL));
         boolean needless = acknowledges ? one.first() && !onlyWord : this == CALLS && !asks(one);
         return needless ? "nobody is woken for this change" : message(one, unknown);
     }
@@ -108,7 +104,7 @@ public enum ChangeFilter implements Wire {
         }
         // only a new incident could show them, while the paused escalation of a shared cause has left this one
         // acknowledged
-        if (one.reason() == Reason.CONSEQUENCES && one.answered() && !one.first()) {
+        if (one.reason() == ChangeReason.CONSEQUENCES && one.answered() && !one.first()) {
             return "further consequences do not page again";
         }
         return switch (one.change()) {
@@ -117,7 +113,7 @@ public enum ChangeFilter implements Wire {
             case ESCALATED, ROUTED -> triggersAgain(one) ? null : "the incident is already open at PagerDuty";
             // other alerts may have opened the incident
             case ACKNOWLEDGED, RESOLVED ->
-                one.first() && one.alert().incident() == null && !Incident.isTaken(one) ? unknown : null;
+                one.first() && one.alert().incident() == null && !one.isTaken() ? unknown : null;
             case PENDING, STALE, FRESH, LAPSED -> one.change().wire() + " is not notified";
         };
     }
@@ -139,7 +135,7 @@ public enum ChangeFilter implements Wire {
                 || one.first()
                 || one.answered()
                 || hasNewIncident(one.alert())
-                || one.reason() == Reason.CONSEQUENCES
+                || one.reason() == ChangeReason.CONSEQUENCES
                 || this == PAGERDUTY_WITH_ANSWERS && one.change() == ChangeKind.ESCALATED;
     }
 }

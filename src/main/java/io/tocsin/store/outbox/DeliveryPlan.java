@@ -1,16 +1,15 @@
 package io.tocsin.store.outbox;
 
-import io.tocsin.model.AlertPhase;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Circumstance;
 import io.tocsin.model.HealthCheck;
-import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.WayKind;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.outbox.OutboxRow.Fate;
+import io.tocsin.tracking.AlertPhase;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -115,7 +114,7 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
     }
 
     private static boolean answersWay(Notification n) {
-        return WayKind.isWay(n.receiver()) && !callsForAction(n.change());
+        return ContactMethodKind.isWay(n.receiver()) && !callsForAction(n.change());
     }
 
     /** Whether it acknowledges an incident in place of the end of its alert; see {@code SharedIncidents}. */
@@ -131,8 +130,8 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
     }
 
     /** Whether a change with this reason, which may be null, can supersede other kinds of changes than its own. */
-    public static boolean standsForOtherChanges(Reason reason) {
-        return reason != Reason.CONSEQUENCES;
+    public static boolean standsForOtherChanges(ChangeReason reason) {
+        return reason != ChangeReason.CONSEQUENCES;
     }
 
     /**
@@ -179,7 +178,7 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
             return Optional.of(END_NOT_WANTED);
         }
         boolean callsAboutContact = n.alert().symptom().context().containsKey(HealthCheck.CONTACT)
-                && WayKind.of(n.receiver()).equals(Optional.of(WayKind.CALL));
+                && ContactMethodKind.of(n.receiver()).equals(Optional.of(ContactMethodKind.CALL));
         return callsAboutContact ? Optional.of("nobody is called about a contact method that fails") : Optional.empty();
     }
 
@@ -195,7 +194,7 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
 
     /** Whether a notification opens its incident if that is not open, at a receiver that keeps incidents. */
     public static boolean triggers(Notification n) {
-        return callsForAction(n.change()) || Incident.isTaken(n);
+        return callsForAction(n.change()) || n.isTaken();
     }
 
     /** Whether people have to act on a change: it is neither an acknowledgement nor the end of the alert. */

@@ -1,7 +1,7 @@
 package io.tocsin.store.outbox;
 
-import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
+import io.tocsin.tracking.Notification;
 import java.time.Instant;
 import java.util.Comparator;
 

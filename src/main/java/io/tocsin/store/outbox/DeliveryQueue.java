@@ -1,10 +1,10 @@
 package io.tocsin.store.outbox;
 
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.store.outbox.OutboxRow.Fate;
 import io.tocsin.store.outbox.OutboxRow.Key;
 import io.tocsin.store.outbox.QueuedAlert.Entry;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

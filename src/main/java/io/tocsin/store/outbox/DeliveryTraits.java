@@ -1,7 +1,7 @@
 package io.tocsin.store.outbox;
 
-import io.tocsin.model.Notification;
-import io.tocsin.model.WayKind;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.tracking.Notification;
 
 /**
  * What a monitor or a simulation has to know of a receiver to tell which notifications it would get.
@@ -16,13 +16,13 @@ public record DeliveryTraits(ChangeFilter filter, boolean digests, boolean sendR
 
     /** Those of PagerDuty if the receiver keeps incidents, of a contact method with a name like {@code ann/sms}, or else of a chat. */
     public static DeliveryTraits usual(String receiver, boolean keepsIncidents, boolean sendResolved) {
-        ChangeFilter filter = WayKind.of(receiver)
+        ChangeFilter filter = ContactMethodKind.of(receiver)
                 .map(DeliveryTraits::filterOf)
                 .orElse(keepsIncidents ? ChangeFilter.PAGERDUTY : ChangeFilter.MESSAGES);
         return new DeliveryTraits(filter, !keepsIncidents, sendResolved);
     }
 
-    private static ChangeFilter filterOf(WayKind way) {
+    private static ChangeFilter filterOf(ContactMethodKind way) {
         return switch (way) {
             case PUSH -> ChangeFilter.PUSH;
             case SMS -> ChangeFilter.SMS;

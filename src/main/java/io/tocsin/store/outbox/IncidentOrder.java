@@ -1,9 +1,9 @@
 package io.tocsin.store.outbox;
 
 import io.tocsin.model.BoundedMap;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
 import io.tocsin.store.outbox.QueuedAlert.Entry;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.tocsin.store.outbox;
 
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package io.tocsin.store.outbox;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.WayKind;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -116,7 +116,7 @@ public record OutageMessage(List<Notification> needed, String continues, Map<Str
         return continues != null
                 && (updatesInPlace
                         || Incident.of(needed.get(0).alert()).effects().isEmpty()
-                        || WayKind.of(needed.get(0).receiver()).equals(Optional.of(WayKind.CALL)));
+                        || ContactMethodKind.of(needed.get(0).receiver()).equals(Optional.of(ContactMethodKind.CALL)));
     }
 
     private static boolean endsSoonAfterItsCauseFired(Notification one) {

@@ -1,9 +1,9 @@
 package io.tocsin.store.outbox;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Reason;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 
 /**
  * One change of an alert that is addressed to a receiver, and what has become of it.
@@ -21,7 +21,7 @@ import io.tocsin.model.Reason;
 public record OutboxRow(
         Key key,
         ChangeKind change,
-        Reason reason,
+        ChangeReason reason,
         boolean first,
         int urgency,
         Fate fate,

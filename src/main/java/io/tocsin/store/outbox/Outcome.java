@@ -1,7 +1,7 @@
 package io.tocsin.store.outbox;
 
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

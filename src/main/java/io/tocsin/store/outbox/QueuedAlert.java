@@ -1,9 +1,9 @@
 package io.tocsin.store.outbox;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.store.outbox.OutboxRow.Fate;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

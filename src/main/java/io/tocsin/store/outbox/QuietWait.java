@@ -1,6 +1,6 @@
 package io.tocsin.store.outbox;
 
-import io.tocsin.model.Notification;
+import io.tocsin.tracking.Notification;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,8 +1,8 @@
 package io.tocsin.store.outbox;
 
-import io.tocsin.model.ChangeKind;
 import io.tocsin.store.outbox.OutboxRow.Fate;
 import io.tocsin.store.outbox.OutboxRow.Key;
+import io.tocsin.tracking.ChangeKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

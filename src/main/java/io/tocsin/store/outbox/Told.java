@@ -1,9 +1,9 @@
 package io.tocsin.store.outbox;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
 import io.tocsin.store.outbox.OutboxRow.Fate;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
 
 /**
  * What a receiver was told of an alert. It is not stored: it follows from the alert's rows in the outbox, taken by revision.
@@ -75,7 +75,7 @@ record Told(Knows knows, boolean acknowledged) {
     boolean misses(OutboxRow refused) {
         return refused.change() != ChangeKind.RESOLVED
                 || switch (knows) {
-                    case NO -> !Reason.heldBack(refused.reason());
+                    case NO -> !ChangeReason.heldBack(refused.reason());
                     case REFUSED -> false;
                     case PERHAPS, YES -> true;
                 };

@@ -1,6 +1,6 @@
 /**
  * Decides from the queued notifications what a receiver must be sent next. This package has no SQL, threads or clock,
- * and may import only {@code model}.
+ * and may import only {@code model}, {@code tracking} and {@code recipients}.
  *
  * <h2>Where things are</h2>
  *

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Fingerprint;
+import io.tocsin.notify.AlertmanagerFingerprint;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Map;
@@ -16,11 +16,14 @@ class AlertDocumentTest {
     /** Values of Prometheus' own library. */
     @Test
     void fingerprintIsThatOfPrometheus() {
-        assertThat(Fingerprint.of(Map.of())).isEqualTo("cbf29ce484222325");
-        assertThat(Fingerprint.of(Map.of("alertname", "test1"))).isEqualTo("5ae90ff6f82ebe6b");
-        assertThat(Fingerprint.of(Map.of("severity", "critical", "instance", "a:9100", "alertname", "HighCPU")))
+        assertThat(AlertmanagerFingerprint.of(Map.of())).isEqualTo("cbf29ce484222325");
+        assertThat(AlertmanagerFingerprint.of(Map.of("alertname", "test1"))).isEqualTo("5ae90ff6f82ebe6b");
+        assertThat(AlertmanagerFingerprint.of(
+                        Map.of("severity", "critical", "instance", "a:9100", "alertname", "HighCPU")))
                 .isEqualTo("1747c26e7c776e2c");
-        assertThat(new BigInteger(Fingerprint.of(Map.of("name", "garland, briggs", "fear", "love is not enough")), 16))
+        assertThat(new BigInteger(
+                        AlertmanagerFingerprint.of(Map.of("name", "garland, briggs", "fear", "love is not enough")),
+                        16))
                 .isEqualTo(new BigInteger("5799056148416392346"));
     }
 

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Severity;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.TestStores;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.StoredAlert;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -61,7 +61,7 @@ class DiskBaselineTest {
 
     private static Transaction.Change alert(int number) {
         AlertKey key = new AlertKey("main", "memory_usage", "n" + number);
-        Life life = new Life(
+        StoredAlert life = new StoredAlert(
                 AlertBuilder.of(key, T0)
                         .id(key.id(1))
                         .says(Severity.WARNING, "high")

@@ -9,7 +9,7 @@ import io.tocsin.cli.CliFixture.Result;
 import io.tocsin.cli.FakeApi;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;

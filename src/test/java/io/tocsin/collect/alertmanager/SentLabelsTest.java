@@ -7,16 +7,15 @@ import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.Limits;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Head;
 import io.tocsin.model.Incident;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
-import io.tocsin.model.SentLabels;
 import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.record.PackedTelemetry;
 import io.tocsin.silence.MatcherSet;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -103,9 +102,9 @@ class SentLabelsTest {
     void alertThatAnEarlierVersionStoredGetsThemFromItsFacts() {
         post(0, "Posted", "instance=h1:9100");
         Alert alert = fixture.alert("Posted");
-        Life earlier =
+        StoredAlert earlier =
                 fixture.life(alert.id()).with(alert.saying(alert.symptom().withSent(null)));
-        assertThat(SentLabels.restored(earlier).alert()).isEqualTo(alert);
+        assertThat(earlier.withSentLabels().alert()).isEqualTo(alert);
     }
 
     @Test

@@ -13,10 +13,10 @@ import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
-import io.tocsin.model.Budget;
 import io.tocsin.model.Metric;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Telemetry;
+import io.tocsin.sources.HeapBudget;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -71,7 +71,7 @@ class NodeExporterIT {
                         .exporters(),
                 Set.of(),
                 100_000,
-                Budget.unlimited(),
+                HeapBudget.unlimited(),
                 new SimpleMeterRegistry());
         ExpositionText source = new ExpositionText(mapper, Map.of("job", "node", "instance", "here:9100"));
         List<Sampler> host = host();

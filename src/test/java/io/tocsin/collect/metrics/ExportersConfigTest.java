@@ -13,9 +13,9 @@ import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
-import io.tocsin.model.Budget;
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Metric;
+import io.tocsin.sources.HeapBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ class ExportersConfigTest {
     void expressionsCountSeriesAndTakeTheHighestAndNumbers(String expression, double value) throws Exception {
         Files.writeString(exporter, "{drop: [a, count], metric: {c: {value: '" + expression + "'}}}");
         MetricsMapper mapper = new MetricsMapper(
-                MappingSettings.DEFAULT, load(), Set.of(), 100, Budget.unlimited(), new SimpleMeterRegistry());
+                MappingSettings.DEFAULT, load(), Set.of(), 100, HeapBudget.unlimited(), new SimpleMeterRegistry());
         List<MetricSeries> series = List.of(
                 mapper.series("a", MetricType.GAUGE, Map.of("node", "n1", "n", "1")),
                 mapper.series("a", MetricType.GAUGE, Map.of("node", "n1", "n", "2")),

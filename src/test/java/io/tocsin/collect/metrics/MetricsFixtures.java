@@ -2,8 +2,8 @@ package io.tocsin.collect.metrics;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.collect.MappingSettings;
-import io.tocsin.model.Budget;
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
+import io.tocsin.sources.HeapBudget;
 import java.util.List;
 import java.util.Set;
 
@@ -21,6 +21,6 @@ public final class MetricsFixtures {
     /** With the labels that name clusters and nodes; no exporter is known. */
     public static MetricsMapper metricsMapper(MappingSettings mapping) {
         return new MetricsMapper(
-                mapping, ExporterSettings.NONE, Set.of(), 1_000_000, Budget.unlimited(), new SimpleMeterRegistry());
+                mapping, ExporterSettings.NONE, Set.of(), 1_000_000, HeapBudget.unlimited(), new SimpleMeterRegistry());
     }
 }

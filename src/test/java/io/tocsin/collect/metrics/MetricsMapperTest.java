@@ -8,7 +8,6 @@ import io.tocsin.collect.MappingSettings;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
-import io.tocsin.model.Budget;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Metric;
@@ -17,6 +16,7 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
+import io.tocsin.sources.HeapBudget;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -408,7 +408,7 @@ class MetricsMapperTest {
     void seriesBeyondTheLimitAreCounted() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         MetricsMapper small = new MetricsMapper(
-                MappingSettings.DEFAULT, ExporterSettings.NONE, Set.of(), 3, Budget.unlimited(), registry);
+                MappingSettings.DEFAULT, ExporterSettings.NONE, Set.of(), 3, HeapBudget.unlimited(), registry);
         ExpositionText source = new ExpositionText(small, TARGET);
         source.add(buckets("rpc_seconds", 1, 1, 1), small.batch(START, TTL));
         assertThat(registry.get("tocsin_collect_dropped_total")
@@ -425,7 +425,7 @@ class MetricsMapperTest {
                 ExporterSettings.NONE,
                 Set.of(),
                 1,
-                Budget.unlimited(),
+                HeapBudget.unlimited(),
                 new SimpleMeterRegistry());
         AtomicInteger changes = new AtomicInteger();
         small.onChange(changes::incrementAndGet);
@@ -875,7 +875,7 @@ class MetricsMapperTest {
                 settings.sources().exporters(),
                 settings.telemetry().infoLabels(),
                 1000,
-                Budget.unlimited(),
+                HeapBudget.unlimited(),
                 new SimpleMeterRegistry());
     }
 

@@ -1,7 +1,7 @@
 package io.tocsin.collect.probe;
 
 import io.tocsin.connect.ClientTlsSettings;
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import java.net.URI;
 import java.util.Map;
 

@@ -2,8 +2,6 @@ package io.tocsin.collect.probe;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.bus.LocalCodec;
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.Stagger;
 import io.tocsin.config.Kinds;
@@ -12,7 +10,9 @@ import io.tocsin.connect.Connector;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
+import io.tocsin.platform.call.LocalCodec;
 import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.sources.TelemetryBatch;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

@@ -12,11 +12,11 @@ import io.tocsin.collect.RequestBudget;
 import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.ShippedMappings;
-import io.tocsin.model.Budget;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.sources.HeapBudget;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class DecodingBudgetTest {
     private static final int ROOM = 2 << 20;
 
-    private final Budget kept = new Budget(ROOM, ROOM / 16, () -> false);
+    private final HeapBudget kept = new HeapBudget(ROOM, ROOM / 16, () -> false);
     private MetricsMapper mapper = new MetricsMapper(
             MappingSettings.DEFAULT, ExporterSettings.NONE, Set.of(), 1_000_000, kept, new SimpleMeterRegistry());
     private SeriesFinder finder = new SeriesFinder(mapper, MappingSettings.DEFAULT);

@@ -13,11 +13,11 @@ import io.tocsin.collect.metrics.MetricsFixtures;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.metrics.SampleBatch;
 import io.tocsin.collect.metrics.ShippedMappings;
-import io.tocsin.model.Budget;
 import io.tocsin.model.Metric;
 import io.tocsin.model.SystemState;
 import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.serve.BodyLimit;
+import io.tocsin.sources.HeapBudget;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.junit5.VertxExtension;
@@ -98,7 +98,7 @@ class RemoteWriteProtocolTest {
 
     @Test
     void floodThatHasEndedGivesItsBytesBackThoughNoSeriesIsNew(Vertx vertx) throws Exception {
-        Budget budget = new Budget(1_000_000, 0, () -> false);
+        HeapBudget budget = new HeapBudget(1_000_000, 0, () -> false);
         ManualClock clock = new ManualClock(FakeClusterRouter.NOW);
         server = clusterRouter
                 .serve(RemoteWriteProtocol.of(

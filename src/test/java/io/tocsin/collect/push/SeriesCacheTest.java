@@ -2,7 +2,7 @@ package io.tocsin.collect.push;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.Budget;
+import io.tocsin.sources.HeapBudget;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class SeriesCacheTest {
     private static final int BYTES = 1_000_000;
 
-    private final Budget budget = new Budget(BYTES, 0, () -> false);
+    private final HeapBudget budget = new HeapBudget(BYTES, 0, () -> false);
     private Instant now = Instant.EPOCH;
     private final SeriesCache cache = new SeriesCache(budget);
 

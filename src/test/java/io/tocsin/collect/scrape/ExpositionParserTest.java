@@ -3,8 +3,8 @@ package io.tocsin.collect.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.collect.metrics.SampleBatch;
-import io.tocsin.model.Budget;
 import io.tocsin.model.Text;
+import io.tocsin.sources.HeapBudget;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ class ExpositionParserTest {
             (name, type, labels) -> name.startsWith("go_")
                     ? null
                     : type.name().toLowerCase(java.util.Locale.ROOT) + " " + name + Text.labels(labels),
-            Budget.unlimited(),
+            HeapBudget.unlimited(),
             new SharedLines(),
             1000,
             (series, timestamp, now, limit) -> false);

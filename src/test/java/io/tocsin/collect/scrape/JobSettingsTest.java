@@ -10,7 +10,7 @@ import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Overrides;
 import io.tocsin.model.Metric;
-import io.tocsin.model.NodeSource;
+import io.tocsin.sources.NodeSource;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

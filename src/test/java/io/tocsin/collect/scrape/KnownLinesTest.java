@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.tocsin.collect.metrics.MetricType;
 import io.tocsin.collect.metrics.SampleBatch;
-import io.tocsin.model.Budget;
+import io.tocsin.sources.HeapBudget;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ class KnownLinesTest {
     private static final int SMALL = 1_000_000;
 
     private final SharedLines shared = new SharedLines();
-    private Budget budget = new Budget(BYTES, 0, () -> false);
+    private HeapBudget budget = new HeapBudget(BYTES, 0, () -> false);
     private final List<String> parsed = new ArrayList<>();
     private final List<MetricType> types = new ArrayList<>();
     private ExpositionParser<String> parser = parser();
@@ -43,7 +43,7 @@ class KnownLinesTest {
     }
 
     private void within(long bytes, long reserve) {
-        budget = new Budget(bytes, reserve, () -> false);
+        budget = new HeapBudget(bytes, reserve, () -> false);
         parser = parser();
     }
 
@@ -57,8 +57,8 @@ class KnownLinesTest {
     @Test
     void targetsShareTheTextOfALineButNotItsSeries() throws Exception {
         byte[] page = page(List.of("load"));
-        var one = new KnownLines<>((name, type, labels) -> "web-1", Budget.unlimited(), shared).begin(any -> {});
-        var other = new KnownLines<>((name, type, labels) -> "web-2", Budget.unlimited(), shared).begin(any -> {});
+        var one = new KnownLines<>((name, type, labels) -> "web-1", HeapBudget.unlimited(), shared).begin(any -> {});
+        var other = new KnownLines<>((name, type, labels) -> "web-2", HeapBudget.unlimited(), shared).begin(any -> {});
 
         assertThat(one.next(page, 0, page.length)).isSameAs(other.next(page, 0, page.length));
         assertThat(List.of(one.series(), other.series())).containsExactly("web-1", "web-2");

@@ -3,10 +3,10 @@ package io.tocsin.collect.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.model.WebhookMessage;
-import io.tocsin.model.WebhookMessage.Kind;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.sources.WebhookMessage;
+import io.tocsin.sources.WebhookMessage.Kind;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

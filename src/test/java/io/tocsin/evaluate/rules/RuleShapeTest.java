@@ -2,7 +2,7 @@ package io.tocsin.evaluate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.RuleInfo;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.model.RuleRef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -11,7 +11,7 @@ import io.tocsin.model.AlertKey;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
-import io.tocsin.model.Standing;
+import io.tocsin.tracking.ActiveFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +34,7 @@ class LimitTableTest {
         try (RuleSet book = RuleSet.of(Map.of("threshold/limits.csv", TABLE));
                 RuleSession session = session(book)) {
             put(session, "web-1", 30);
-            List<Standing> standing = session.view().findings(key("web-1"));
+            List<ActiveFinding> standing = session.view().findings(key("web-1"));
             assertThat(standing)
                     .extracting(one -> one.rule().place())
                     .containsExactlyInAnyOrder("threshold/limits.csv:3", "threshold/limits.csv:4");
@@ -61,7 +61,7 @@ class LimitTableTest {
             assertThat(session.view().findings(key("batch-1"))).isEmpty();
             put(session, "batch-1", 51);
             assertThat(session.view().findings(key("batch-1")))
-                    .extracting(Standing::finding)
+                    .extracting(ActiveFinding::finding)
                     .singleElement()
                     .extracting(Finding::limit, Finding::holdFor, Finding::runbook, Finding::message)
                     .containsExactly(50.0, Duration.ofMinutes(5), "docs/x.md", "depth at 51, limit 50");

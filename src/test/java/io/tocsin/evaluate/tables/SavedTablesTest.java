@@ -2,9 +2,9 @@ package io.tocsin.evaluate.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
-import io.tocsin.model.RuleInfo;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -19,14 +19,14 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
-import io.tocsin.model.Cause;
 import io.tocsin.model.Escalation;
-import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
-import io.tocsin.model.StateHistory;
-import io.tocsin.model.Transition;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.StateHistory;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -40,41 +40,42 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The state table of {@link Lifecycle}, row by row. */
 class LifecycleTest {
     private static final Lifecycle LIFECYCLE = new Lifecycle("hash2");
-    private static final List<Standing> NONE = List.of();
-    private static final List<Standing> WARN = List.of(standing("r", WARNING, "0s"));
-    private static final List<Because> LOST =
+    private static final List<ActiveFinding> NONE = List.of();
+    private static final List<ActiveFinding> WARN = List.of(standing("r", WARNING, "0s"));
+    private static final List<StoredFinding> LOST =
             List.of(standing("r", WARNING, "0s").because().lost(NOW, List.of()));
-    private static final List<Standing> CRIT = List.of(standing("r2", CRITICAL, "0s"));
-    private static final List<Standing> BOTH = List.of(standing("r", WARNING, "0s"), standing("r2", CRITICAL, "0s"));
+    private static final List<ActiveFinding> CRIT = List.of(standing("r2", CRITICAL, "0s"));
+    private static final List<ActiveFinding> BOTH =
+            List.of(standing("r", WARNING, "0s"), standing("r2", CRITICAL, "0s"));
 
     private static Signal.Findings findings(
-            List<Standing> standing,
-            List<Because> lost,
-            Cause cause,
+            List<ActiveFinding> standing,
+            List<StoredFinding> lost,
+            TransitionCause cause,
             Boolean fresh,
             boolean expired,
             Instant validUntil) {
         return new Signal.Findings(standing, lost, cause, fresh, expired, null, one -> validUntil, null);
     }
 
-    private static Signal.Findings findings(List<Standing> standing, Cause cause, Boolean fresh) {
+    private static Signal.Findings findings(List<ActiveFinding> standing, TransitionCause cause, Boolean fresh) {
         return findings(standing, List.of(), cause, fresh, false, NOW.plusSeconds(60));
     }
 
-    private static Signal.Findings reading(List<Standing> standing) {
-        return findings(standing, Cause.READING, standing.isEmpty() ? null : true);
+    private static Signal.Findings reading(List<ActiveFinding> standing) {
+        return findings(standing, TransitionCause.READING, standing.isEmpty() ? null : true);
     }
 
     private static Signal.Findings rulesChanged() {
-        return findings(NONE, Cause.RULES, null);
+        return findings(NONE, TransitionCause.RULES, null);
     }
 
-    private static Signal.Findings lost(Cause cause) {
+    private static Signal.Findings lost(TransitionCause cause) {
         return findings(NONE, LOST, cause, null, false, null);
     }
 
     private static Signal.Findings expired() {
-        return findings(NONE, LOST, Cause.DEADLINE, null, true, null);
+        return findings(NONE, LOST, TransitionCause.DEADLINE, null, true, null);
     }
 
     private static Signal ack(String lasts) {
@@ -102,7 +103,7 @@ class LifecycleTest {
                 arguments(
                         "pending, findings end because readings are missing",
                         pending(10),
-                        lost(Cause.EXPIRY),
+                        lost(TransitionCause.EXPIRY),
                         PENDING,
                         "STALE"),
                 arguments("pending, nothing reported for stale_after", pending(10), expired(), RESOLVED, "LAPSED"),
@@ -143,7 +144,7 @@ class LifecycleTest {
                         findings(
                                 WARN,
                                 List.of(CRIT.get(0).because().lost(NOW, List.of())),
-                                Cause.EXPIRY,
+                                TransitionCause.EXPIRY,
                                 true,
                                 false,
                                 NOW),
@@ -152,7 +153,7 @@ class LifecycleTest {
                 arguments(
                         "the worse finding ended, the other has no readings",
                         SampleAlerts.stale(SampleAlerts.with(firing(), CRITICAL)),
-                        lost(Cause.READING),
+                        lost(TransitionCause.READING),
                         FIRING,
                         "FELL"),
                 arguments(
@@ -176,12 +177,22 @@ class LifecycleTest {
                         rulesChanged(),
                         RESOLVED,
                         "RESOLVED"),
-                arguments("findings end by the time to live", firing(), lost(Cause.EXPIRY), FIRING, "STALE"),
-                arguments("findings end by a restore", acknowledged(null), lost(Cause.RESTORE), ACKNOWLEDGED, "STALE"),
-                arguments("findings end at a deadline", firing(), lost(Cause.DEADLINE), FIRING, "STALE"),
-                arguments("findings end by a command on another alert", firing(), lost(Cause.COMMAND), FIRING, "STALE"),
-                arguments("stale already", SampleAlerts.stale(firing()), lost(Cause.EXPIRY), FIRING, ""),
-                arguments("readings expire", firing(), findings(WARN, Cause.EXPIRY, false), FIRING, "STALE"),
+                arguments("findings end by the time to live", firing(), lost(TransitionCause.EXPIRY), FIRING, "STALE"),
+                arguments(
+                        "findings end by a restore",
+                        acknowledged(null),
+                        lost(TransitionCause.RESTORE),
+                        ACKNOWLEDGED,
+                        "STALE"),
+                arguments("findings end at a deadline", firing(), lost(TransitionCause.DEADLINE), FIRING, "STALE"),
+                arguments(
+                        "findings end by a command on another alert",
+                        firing(),
+                        lost(TransitionCause.COMMAND),
+                        FIRING,
+                        "STALE"),
+                arguments("stale already", SampleAlerts.stale(firing()), lost(TransitionCause.EXPIRY), FIRING, ""),
+                arguments("readings expire", firing(), findings(WARN, TransitionCause.EXPIRY, false), FIRING, "STALE"),
                 arguments("readings are fresh again", SampleAlerts.stale(firing()), reading(WARN), FIRING, "FRESH"),
                 arguments("nothing reported for stale_after", firing(), expired(), RESOLVED, "RESOLVED"),
                 arguments(
@@ -201,7 +212,7 @@ class LifecycleTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("rows")
-    void decides(String row, Life given, Signal signal, AlertState state, String kinds) {
+    void decides(String row, StoredAlert given, Signal signal, AlertState state, String kinds) {
         Decision decision = LIFECYCLE.decide(given, signal, NOW);
         if (kinds.isEmpty()) {
             assertThat(SampleAlerts.transitions(decision)).isEmpty();
@@ -262,7 +273,7 @@ class LifecycleTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("refusals")
-    void refuses(String row, Life given, Signal signal, String reason) {
+    void refuses(String row, StoredAlert given, Signal signal, String reason) {
         assertThat(LIFECYCLE.decide(given, signal, NOW))
                 .isInstanceOfSatisfying(
                         Decision.Refused.class,
@@ -329,7 +340,7 @@ class LifecycleTest {
                 reading(List.of(standing("r", WARNING, "30s"))),
                 NOW);
         var worse = List.of(standing("r", CRITICAL, "30s"));
-        Life then =
+        StoredAlert then =
                 SampleAlerts.after(LIFECYCLE.decide(opened.life(), reading(worse), NOW.plusSeconds(20)), opened.life());
         assertThat(SampleAlerts.state(LIFECYCLE.decide(then, reading(worse), NOW.plusSeconds(30)), then))
                 .isEqualTo(PENDING);
@@ -339,7 +350,7 @@ class LifecycleTest {
 
     @Test
     void risingSeverityRestartsEscalationAndRemovesTheAcknowledgement() {
-        Life high = SampleAlerts.level(acknowledged("1h"), 3);
+        StoredAlert high = SampleAlerts.level(acknowledged("1h"), 3);
         Alert alert = SampleAlerts.after(LIFECYCLE.decide(high, reading(CRIT), NOW), high)
                 .alert();
         assertThat(alert.level()).isZero();
@@ -349,7 +360,7 @@ class LifecycleTest {
 
     @Test
     void fallingSeverityKeepsTheEscalationLevel() {
-        Life high = SampleAlerts.with(SampleAlerts.level(firing(), 2), CRITICAL);
+        StoredAlert high = SampleAlerts.with(SampleAlerts.level(firing(), 2), CRITICAL);
         Alert alert = SampleAlerts.after(LIFECYCLE.decide(high, reading(WARN), NOW), high)
                 .alert();
         assertThat(alert.level()).isEqualTo(2);
@@ -373,7 +384,7 @@ class LifecycleTest {
 
     @Test
     void expiredAcknowledgementRestartsTheSameLevel() {
-        Life life = SampleAlerts.level(acknowledged("0s"), 2);
+        StoredAlert life = SampleAlerts.level(acknowledged("0s"), 2);
         Alert alert = SampleAlerts.after(LIFECYCLE.decide(life, new Signal.CheckAckExpiry(), NOW), life)
                 .alert();
         assertThat(alert.level()).isEqualTo(2);
@@ -383,19 +394,22 @@ class LifecycleTest {
 
     @Test
     void alertResolvesAfterAQuietTimeWithoutFindings() {
-        Life quiet = SampleAlerts.quiet(firing(), "20s");
-        Life clear = SampleAlerts.after(LIFECYCLE.decide(quiet, reading(NONE), NOW), quiet);
+        StoredAlert quiet = SampleAlerts.quiet(firing(), "20s");
+        StoredAlert clear = SampleAlerts.after(LIFECYCLE.decide(quiet, reading(NONE), NOW), quiet);
         assertThat(clear.alert().state()).isEqualTo(FIRING);
         assertThat(clear.tracking().clearSince()).isEqualTo(NOW);
         Instant then = NOW.plusSeconds(20);
         assertThat(SampleAlerts.state(
-                        LIFECYCLE.decide(clear, findings(NONE, Cause.DEADLINE, null), then.minusMillis(1)), clear))
+                        LIFECYCLE.decide(clear, findings(NONE, TransitionCause.DEADLINE, null), then.minusMillis(1)),
+                        clear))
                 .isEqualTo(FIRING);
-        Decision.Changed over = (Decision.Changed) LIFECYCLE.decide(clear, findings(NONE, Cause.DEADLINE, null), then);
+        Decision.Changed over =
+                (Decision.Changed) LIFECYCLE.decide(clear, findings(NONE, TransitionCause.DEADLINE, null), then);
         assertThat(over.life().alert().resolution().because()).isEqualTo("back to normal for 20s");
-        Life again = SampleAlerts.after(LIFECYCLE.decide(clear, reading(WARN), NOW.plusSeconds(10)), clear);
+        StoredAlert again = SampleAlerts.after(LIFECYCLE.decide(clear, reading(WARN), NOW.plusSeconds(10)), clear);
         assertThat(again.tracking().clearSince()).isNull();
-        assertThat(SampleAlerts.state(LIFECYCLE.decide(again, findings(WARN, Cause.DEADLINE, true), then), again))
+        assertThat(SampleAlerts.state(
+                        LIFECYCLE.decide(again, findings(WARN, TransitionCause.DEADLINE, true), then), again))
                 .isEqualTo(FIRING);
     }
 
@@ -409,11 +423,11 @@ class LifecycleTest {
         "a reading that is valid when readings can arrive again, 0, -10, FIRING"
     })
     void holdEndsOnEvidence(String name, Integer validUntil, Integer noReadingsUntil, AlertState state) {
-        Life life = SampleAlerts.holding(pending(100), "r", WARNING, NOW.minusSeconds(100));
+        StoredAlert life = SampleAlerts.holding(pending(100), "r", WARNING, NOW.minusSeconds(100));
         var findings = new Signal.Findings(
                 List.of(standing("r", WARNING, "30s")),
                 List.of(),
-                Cause.DEADLINE,
+                TransitionCause.DEADLINE,
                 false,
                 false,
                 fromNow(noReadingsUntil),
@@ -430,12 +444,12 @@ class LifecycleTest {
 
     @Test
     void severityRisesOnEvidenceOnly() {
-        var silent = findings(BOTH, List.of(), Cause.DEADLINE, false, false, NOW.minusSeconds(1));
+        var silent = findings(BOTH, List.of(), TransitionCause.DEADLINE, false, false, NOW.minusSeconds(1));
         assertThat(SampleAlerts.after(LIFECYCLE.decide(firing(), silent, NOW), firing())
                         .alert()
                         .severity())
                 .isEqualTo(WARNING);
-        Life critical = SampleAlerts.with(firing(), CRITICAL);
+        StoredAlert critical = SampleAlerts.with(firing(), CRITICAL);
         assertThat(SampleAlerts.after(LIFECYCLE.decide(critical, silent, NOW), critical)
                         .alert()
                         .severity())
@@ -460,17 +474,17 @@ class LifecycleTest {
 
     @Test
     void alertExpiresUnlessAFreshReadingSupportsIt() {
-        var stale = findings(WARN, List.of(), Cause.DEADLINE, false, true, NOW);
+        var stale = findings(WARN, List.of(), TransitionCause.DEADLINE, false, true, NOW);
         assertThat(SampleAlerts.state(LIFECYCLE.decide(firing(), stale, NOW), firing()))
                 .isEqualTo(RESOLVED);
-        var fresh = findings(WARN, List.of(), Cause.DEADLINE, true, true, NOW);
+        var fresh = findings(WARN, List.of(), TransitionCause.DEADLINE, true, true, NOW);
         assertThat(SampleAlerts.state(LIFECYCLE.decide(firing(), fresh, NOW), firing()))
                 .isEqualTo(FIRING);
     }
 
     @Test
     void decisionsDoNotChangeTheirInput() {
-        Life given = firing();
+        StoredAlert given = firing();
         LIFECYCLE.decide(given, reading(BOTH), NOW);
         LIFECYCLE.decide(given, escalate("x"), NOW);
         assertThat(given).isEqualTo(firing());

@@ -6,15 +6,15 @@ import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Finding;
-import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Standing;
 import io.tocsin.model.Text;
-import io.tocsin.model.Tracking;
-import io.tocsin.model.Transition;
+import io.tocsin.tracking.ActiveFinding;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -28,17 +28,17 @@ public final class SampleAlerts {
 
     private SampleAlerts() {}
 
-    static Standing standing(String rule, Severity severity, String holdFor) {
+    static ActiveFinding standing(String rule, Severity severity, String holdFor) {
         return standing(rule, severity, holdFor, severity.wire());
     }
 
-    static Standing standing(String rule, Severity severity, String holdFor, String message) {
+    static ActiveFinding standing(String rule, Severity severity, String holdFor, String message) {
         Finding finding =
                 Finding.of("memory_usage", "n1").severity(severity, message).holdFor(holdFor);
-        return new Standing(finding, new RuleRef(rule, "x.drl", 1), List.of(), 0);
+        return new ActiveFinding(finding, new RuleRef(rule, "x.drl", 1), List.of(), 0);
     }
 
-    private static Life life(AlertState state, int seconds, Ack ack, Resolution resolution) {
+    private static StoredAlert life(AlertState state, int seconds, Ack ack, Resolution resolution) {
         Instant since = NOW.minusSeconds(seconds);
         Alert alert = AlertBuilder.of(KEY, since)
                 .rules(new RuleRef("r", "x.drl", 1))
@@ -48,60 +48,60 @@ public final class SampleAlerts {
                 .resolution(resolution)
                 .ruleHash(RULES_THEN)
                 .alert();
-        var holds = List.of(new Tracking.Hold("r", Severity.WARNING, since));
-        return new Life(alert, ModelFixtures.tracking(1, holds, null, Set.of("log"), Set.of()), List.of());
+        var holds = List.of(new LifecycleState.Hold("r", Severity.WARNING, since));
+        return new StoredAlert(alert, ModelFixtures.tracking(1, holds, null, Set.of("log"), Set.of()), List.of());
     }
 
     /** An alert that has been pending for some seconds. */
-    public static Life pending(int seconds) {
+    public static StoredAlert pending(int seconds) {
         return life(AlertState.PENDING, seconds, null, null);
     }
 
-    public static Life firing() {
+    public static StoredAlert firing() {
         return life(AlertState.FIRING, 60, null, null);
     }
 
-    public static Life acknowledged(String lasts) {
+    public static StoredAlert acknowledged(String lasts) {
         Instant expires = lasts == null ? null : NOW.plus(Text.duration(lasts));
         return life(AlertState.ACKNOWLEDGED, 60, new Ack(NOW.minusSeconds(30), "bob", "", expires, false), null);
     }
 
-    public static Life resolved() {
+    public static StoredAlert resolved() {
         return life(AlertState.RESOLVED, 60, null, new Resolution(NOW.minusSeconds(5), "back to normal", null));
     }
 
-    private static Life with(Life life, UnaryOperator<AlertBuilder> change) {
+    private static StoredAlert with(StoredAlert life, UnaryOperator<AlertBuilder> change) {
         return life.with(change.apply(AlertBuilder.like(life.alert())).alert());
     }
 
-    static Life with(Life life, Severity severity) {
+    static StoredAlert with(StoredAlert life, Severity severity) {
         return with(life, alert -> alert.severity(severity));
     }
 
-    static Life quiet(Life life, String quietFor) {
+    static StoredAlert quiet(StoredAlert life, String quietFor) {
         return with(life, alert -> alert.quietFor(Text.duration(quietFor)));
     }
 
-    static Life level(Life life, int level) {
+    static StoredAlert level(StoredAlert life, int level) {
         return with(life, alert -> alert.level(level));
     }
 
-    static Life stale(Life life) {
+    static StoredAlert stale(StoredAlert life) {
         return with(life, AlertBuilder::stale);
     }
 
-    static Life holding(Life life, String rule, Severity severity, Instant since) {
-        Tracking t = life.tracking();
-        var holds = List.of(new Tracking.Hold(rule, severity, since));
-        return new Life(
+    static StoredAlert holding(StoredAlert life, String rule, Severity severity, Instant since) {
+        LifecycleState t = life.tracking();
+        var holds = List.of(new LifecycleState.Hold(rule, severity, since));
+        return new StoredAlert(
                 life.alert(),
                 ModelFixtures.tracking(t.life(), holds, t.clearSince(), t.heard(), t.escalatedTo()),
                 life.because());
     }
 
-    public static Life heard(Life life, Set<String> heard, Set<String> escalatedTo) {
-        Tracking t = life.tracking();
-        return new Life(
+    public static StoredAlert heard(StoredAlert life, Set<String> heard, Set<String> escalatedTo) {
+        LifecycleState t = life.tracking();
+        return new StoredAlert(
                 life.alert(),
                 ModelFixtures.tracking(t.life(), t.holds(), t.clearSince(), heard, escalatedTo),
                 life.because());
@@ -111,11 +111,11 @@ public final class SampleAlerts {
         return decision instanceof Decision.Changed changed ? changed.transitions() : List.of();
     }
 
-    static Life after(Decision decision, Life before) {
+    static StoredAlert after(Decision decision, StoredAlert before) {
         return decision instanceof Decision.Changed changed ? changed.life() : before;
     }
 
-    static AlertState state(Decision decision, Life before) {
+    static AlertState state(Decision decision, StoredAlert before) {
         return after(decision, before).alert().state();
     }
 }

@@ -3,7 +3,6 @@ package io.tocsin.monitor.lane;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Metric;
@@ -12,6 +11,7 @@ import io.tocsin.monitor.MonitorFixtures;
 import io.tocsin.monitor.SampleTelemetry;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.record.RecordingSettings;
+import io.tocsin.sources.TelemetryBatch;
 import io.tocsin.store.History;
 import io.tocsin.store.SqlStore;
 import io.tocsin.store.Store;

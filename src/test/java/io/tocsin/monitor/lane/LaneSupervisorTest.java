@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.it.RuleBlocker;
 import io.tocsin.membership.Ownership;
@@ -14,6 +13,7 @@ import io.tocsin.monitor.MonitorFixtures;
 import io.tocsin.monitor.SampleTelemetry;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.record.RecordingSettings;
+import io.tocsin.sources.TelemetryBatch;
 import io.tocsin.store.Store;
 import io.tocsin.store.TestStores;
 import io.vertx.core.Future;

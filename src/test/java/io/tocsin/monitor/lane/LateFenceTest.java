@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.MonitorFixtures;
@@ -13,6 +12,7 @@ import io.tocsin.monitor.SampleTelemetry;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.notify.LogCapture;
 import io.tocsin.record.RecordingSettings;
+import io.tocsin.sources.TelemetryBatch;
 import io.tocsin.store.FencedException;
 import io.tocsin.store.SqlStore;
 import io.tocsin.store.Store;

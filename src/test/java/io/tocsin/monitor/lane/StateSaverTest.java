@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.Slow;
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.membership.Ownership;
@@ -16,6 +15,7 @@ import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.MonitorFixtures;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.record.RecordingSettings;
+import io.tocsin.sources.TelemetryBatch;
 import io.tocsin.store.SqlStore;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreException;

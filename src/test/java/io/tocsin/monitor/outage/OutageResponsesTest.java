@@ -6,8 +6,8 @@ import static io.tocsin.monitor.outage.Site.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Slow;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Outage;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;

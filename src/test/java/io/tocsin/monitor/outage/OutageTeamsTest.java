@@ -5,8 +5,8 @@ import static io.tocsin.monitor.outage.Site.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Slow;
-import io.tocsin.model.ChangesBefore;
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.display.ChangesBefore;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.monitor.SharedRulesFixture;
 import io.tocsin.monitor.outage.Site.Watched;
 import io.tocsin.monitor.port.Command;

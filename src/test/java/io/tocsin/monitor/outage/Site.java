@@ -7,21 +7,16 @@ import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.evaluate.TransientNodeSettings;
 import io.tocsin.evaluate.tables.RouteFiles;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
-import io.tocsin.model.Silence;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.MonitorSettings;
@@ -38,8 +33,13 @@ import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -197,8 +197,8 @@ final class Site implements AutoCloseable {
     /** Kills Tocsin, and leaves its alerts as 9ca00f9b stores them. */
     void forgetWhatResponsesWereGivenFor() {
         ClusterSnapshot stored = PresentState.snapshot(simulator.monitor());
-        List<Life> open = stored.open().stream()
-                .map(life -> new Life(life.alert(), life.tracking().withResponses(List.of()), life.because()))
+        List<StoredAlert> open = stored.open().stream()
+                .map(life -> new StoredAlert(life.alert(), life.tracking().withResponses(List.of()), life.because()))
                 .toList();
         simulator.restore(new ClusterSnapshot(
                 stored.epoch(),
@@ -333,7 +333,7 @@ final class Site implements AutoCloseable {
         return delivered.stream()
                 .filter(one -> one.notification().receiver().equals(receiver) && !one.continues())
                 .filter(one -> one.notification().change() != ChangeKind.ESCALATED)
-                .filter(one -> one.notification().reason() != Reason.CONSEQUENCES)
+                .filter(one -> one.notification().reason() != ChangeReason.CONSEQUENCES)
                 .toList();
     }
 
@@ -355,7 +355,7 @@ final class Site implements AutoCloseable {
         return delivered.stream()
                 .filter(one ->
                         !one.continues() && !one.notification().receiver().equals("log"))
-                .filter(one -> one.notification().reason() != Reason.CONSEQUENCES)
+                .filter(one -> one.notification().reason() != ChangeReason.CONSEQUENCES)
                 .toList();
     }
 

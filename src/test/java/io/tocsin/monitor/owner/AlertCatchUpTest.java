@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.store.History;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -36,7 +36,7 @@ class AlertCatchUpTest {
         vertx.close().await();
     }
 
-    private static History history(Supplier<Optional<Life>> life) {
+    private static History history(Supplier<Optional<StoredAlert>> life) {
         return (History) Proxy.newProxyInstance(
                 History.class.getClassLoader(), new Class<?>[] {History.class}, (self, method, given) -> life.get());
     }
@@ -53,8 +53,8 @@ class AlertCatchUpTest {
             ,         false, true,  unknown
             """)
     void onlyWhatIsCertainIsDecided(AlertState stored, boolean atOwner, boolean allAnswer, String expected) {
-        Optional<Life> life = Optional.ofNullable(stored)
-                .map(state -> new Life(
+        Optional<StoredAlert> life = Optional.ofNullable(stored)
+                .map(state -> new StoredAlert(
                         SampleNotifications.alert("n1", Severity.CRITICAL, state, 2),
                         ModelFixtures.tracking(1, List.of(), null, Set.of(), Set.of()),
                         List.of()));

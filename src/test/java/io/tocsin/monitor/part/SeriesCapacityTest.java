@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.evaluate.SeriesGrowth;
-import io.tocsin.model.Budget;
+import io.tocsin.sources.HeapBudget;
 import java.time.Instant;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class SeriesCapacityTest {
         long acquired = IntStream.range(0, 5000)
                 .filter(any -> capacity.forLanes().acquire())
                 .count();
-        capacity.forCollectors().refused("m", () -> new Budget.Refusal("new series", null, false));
+        capacity.forCollectors().refused("m", () -> new HeapBudget.Refusal("new series", null, false));
 
         assertThat(acquired).isEqualTo(taken);
         assertThat(capacity.problem(registry, Instant.EPOCH)).isEqualTo("new series are refused: " + reason);
@@ -35,9 +35,9 @@ class SeriesCapacityTest {
     void oneProblemNamesWhatIsRefusedAndWhoSendsItUntilFiveMinutesHavePassed() {
         SeriesCapacity capacity = new SeriesCapacity(1_000_000, 256 << 20);
         MeterRegistry registry = new SimpleMeterRegistry();
-        Budget budget = capacity.forCollectors();
-        budget.refused("a", () -> new Budget.Refusal("new alerts Slow from prometheus-1", null, false));
-        budget.refused("b", () -> new Budget.Refusal(null, "10.0.0.7 by alertmanager", false));
+        HeapBudget budget = capacity.forCollectors();
+        budget.refused("a", () -> new HeapBudget.Refusal("new alerts Slow from prometheus-1", null, false));
+        budget.refused("b", () -> new HeapBudget.Refusal(null, "10.0.0.7 by alertmanager", false));
 
         assertThat(capacity.problem(registry, Instant.EPOCH))
                 .isEqualTo(
@@ -45,7 +45,7 @@ class SeriesCapacityTest {
                                 + " sent from 10.0.0.7 by alertmanager");
         assertThat(capacity.isCritical()).isFalse();
 
-        budget.refused("c", () -> new Budget.Refusal("new critical alerts Down", null, true));
+        budget.refused("c", () -> new HeapBudget.Refusal("new critical alerts Down", null, true));
         assertThat(capacity.problem(registry, Instant.ofEpochSecond(300)))
                 .startsWith("new critical alerts Down are refused");
         assertThat(capacity.isCritical()).isTrue();

@@ -1,35 +1,35 @@
 package io.tocsin.monitor.plan;
 
-import static io.tocsin.model.ChangeKind.ACKNOWLEDGED;
-import static io.tocsin.model.ChangeKind.ACK_EXPIRED;
-import static io.tocsin.model.ChangeKind.ESCALATED;
-import static io.tocsin.model.ChangeKind.FELL;
-import static io.tocsin.model.ChangeKind.FIRED;
-import static io.tocsin.model.ChangeKind.LAPSED;
-import static io.tocsin.model.ChangeKind.PENDING;
-import static io.tocsin.model.ChangeKind.RAISED;
-import static io.tocsin.model.ChangeKind.RESOLVED;
-import static io.tocsin.model.ChangeKind.ROUTED;
-import static io.tocsin.model.ChangeKind.STALE;
 import static io.tocsin.monitor.alert.SampleAlerts.NOW;
 import static io.tocsin.monitor.alert.SampleAlerts.acknowledged;
 import static io.tocsin.monitor.alert.SampleAlerts.firing;
 import static io.tocsin.monitor.alert.SampleAlerts.heard;
 import static io.tocsin.monitor.alert.SampleAlerts.pending;
 import static io.tocsin.monitor.alert.SampleAlerts.resolved;
+import static io.tocsin.tracking.ChangeKind.ACKNOWLEDGED;
+import static io.tocsin.tracking.ChangeKind.ACK_EXPIRED;
+import static io.tocsin.tracking.ChangeKind.ESCALATED;
+import static io.tocsin.tracking.ChangeKind.FELL;
+import static io.tocsin.tracking.ChangeKind.FIRED;
+import static io.tocsin.tracking.ChangeKind.LAPSED;
+import static io.tocsin.tracking.ChangeKind.PENDING;
+import static io.tocsin.tracking.ChangeKind.RAISED;
+import static io.tocsin.tracking.ChangeKind.RESOLVED;
+import static io.tocsin.tracking.ChangeKind.ROUTED;
+import static io.tocsin.tracking.ChangeKind.STALE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
-import io.tocsin.model.Transition;
 import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
+import io.tocsin.tracking.TransitionCause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,19 +42,23 @@ class NotificationPlannerTest {
     private static final Set<String> NONE = Set.of();
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    private static Addressing.Addressed plan(Life life, Set<String> routes, ChangeKind... kinds) {
+    private static Addressing.Addressed plan(StoredAlert life, Set<String> routes, ChangeKind... kinds) {
         List<Transition> transitions = new ArrayList<>();
         for (ChangeKind kind : kinds) {
             long revision = transitions.size() + 1;
             List<String> to = kind == ESCALATED ? List.of("pagerduty", "boss@example.org") : List.of();
-            transitions.add(
-                    ModelFixtures.transition(life.alert().id(), revision, kind, NOW, Cause.READING, "why", null, to));
+            transitions.add(ModelFixtures.transition(
+                    life.alert().id(), revision, kind, NOW, TransitionCause.READING, "why", null, to));
         }
         return address(life, transitions, routes, CONFIGURED, Set.of());
     }
 
     private static Addressing.Addressed address(
-            Life life, List<Transition> transitions, Set<String> routes, Recipients recipients, Set<String> updating) {
+            StoredAlert life,
+            List<Transition> transitions,
+            Set<String> routes,
+            Recipients recipients,
+            Set<String> updating) {
         AlertChange change = new AlertChange(life, transitions, List.of(), null, !transitions.isEmpty());
         Notices notices =
                 new Notices(life, change, routes, recipients, new ReceiverTraits(NONE, updating, any -> false), NOW);
@@ -62,7 +66,7 @@ class NotificationPlannerTest {
         return Addressing.address(notices, updating::contains, any -> ChangeFilter.MESSAGES, (cause, team) -> cause);
     }
 
-    private static List<String> notified(Life life, Set<String> routes, ChangeKind... kinds) {
+    private static List<String> notified(StoredAlert life, Set<String> routes, ChangeKind... kinds) {
         return plan(life, routes, kinds).notifications().stream()
                 .map(n -> n.receiver() + " " + n.change())
                 .toList();
@@ -70,7 +74,7 @@ class NotificationPlannerTest {
 
     @Test
     void firedAlertNotifiesConfiguredReceiversOfItsRoutes() {
-        Life unannounced = heard(firing(), NONE, NONE);
+        StoredAlert unannounced = heard(firing(), NONE, NONE);
         assertThat(notified(unannounced, Set.of("log", "slack", "teams"), FIRED))
                 .containsExactly("log FIRED", "slack FIRED");
         assertThat(plan(unannounced, Set.of("log", "teams"), FIRED)
@@ -91,7 +95,7 @@ class NotificationPlannerTest {
 
     @Test
     void escalationNotifiesNewAndPreviousReceivers() {
-        Life life = heard(firing(), Set.of("log"), Set.of("pagerduty", "boss@example.org"));
+        StoredAlert life = heard(firing(), Set.of("log"), Set.of("pagerduty", "boss@example.org"));
         Addressing.Addressed plan = plan(life, Set.of("log"), ESCALATED);
         assertThat(plan.notifications().stream().map(Notification::receiver)).containsExactly("log", "pagerduty");
         assertThat(plan.notifications())
@@ -101,14 +105,14 @@ class NotificationPlannerTest {
 
     @Test
     void resolutionNotifiesThePreviousReceiversOnly() {
-        Life life = heard(resolved(), Set.of("log", "pagerduty"), Set.of("pagerduty"));
+        StoredAlert life = heard(resolved(), Set.of("log", "pagerduty"), Set.of("pagerduty"));
         assertThat(notified(life, Set.of("log", "slack"), RESOLVED))
                 .containsExactly("log RESOLVED", "pagerduty RESOLVED");
     }
 
     @Test
     void acknowledgementAndFallingSeverityNotifyThePreviousReceiversOnly() {
-        Life acknowledged = heard(acknowledged(null), Set.of("log"), NONE);
+        StoredAlert acknowledged = heard(acknowledged(null), Set.of("log"), NONE);
         assertThat(notified(acknowledged, Set.of("log", "slack"), ACKNOWLEDGED)).containsExactly("log ACKNOWLEDGED");
         assertThat(notified(heard(firing(), Set.of("log"), NONE), Set.of("log"), FELL))
                 .containsExactly("log FELL");
@@ -116,7 +120,7 @@ class NotificationPlannerTest {
 
     @Test
     void notificationSaysWhetherItsReceiverIsStillRouted() {
-        Life life = heard(firing(), Set.of("log", "slack", "pagerduty"), Set.of("slack"));
+        StoredAlert life = heard(firing(), Set.of("log", "slack", "pagerduty"), Set.of("slack"));
         assertThat(plan(life, Set.of("log"), FELL).notifications())
                 .extracting(one -> one.receiver() + " " + one.routed())
                 .containsExactly("log true", "pagerduty false", "slack true");
@@ -124,7 +128,7 @@ class NotificationPlannerTest {
 
     @Test
     void risingSeverityAndExpiredAcknowledgementNotifyAllRoutedReceivers() {
-        Life life = heard(firing(), Set.of("log"), Set.of("slack"));
+        StoredAlert life = heard(firing(), Set.of("log"), Set.of("slack"));
         assertThat(notified(life, Set.of("log", "pagerduty"), RAISED))
                 .containsExactly("log RAISED", "pagerduty RAISED", "slack RAISED");
         assertThat(notified(life, Set.of("log"), ACK_EXPIRED)).containsExactly("log ACK_EXPIRED", "slack ACK_EXPIRED");
@@ -140,7 +144,7 @@ class NotificationPlannerTest {
 
     @Test
     void receiverGetsOneNotificationAStep() {
-        Life life = heard(firing(), NONE, Set.of("pagerduty"));
+        StoredAlert life = heard(firing(), NONE, Set.of("pagerduty"));
         Addressing.Addressed plan = plan(life, Set.of("log"), PENDING, FIRED, STALE, ESCALATED);
         assertThat(plan.notifications().stream().map(n -> n.receiver() + " " + n.change()))
                 .containsExactly("log FIRED", "pagerduty FIRED");
@@ -149,16 +153,16 @@ class NotificationPlannerTest {
 
     @Test
     void escalationOutweighsFallingSeverityInOneStep() {
-        Life life = heard(firing(), Set.of("log"), Set.of("pagerduty"));
+        StoredAlert life = heard(firing(), Set.of("log"), Set.of("pagerduty"));
         assertThat(notified(life, Set.of("log"), ESCALATED, FELL))
                 .containsExactly("log ESCALATED", "pagerduty ESCALATED");
     }
 
     @Test
     void acknowledgementAndItsEndOutweighFallingSeverityInOneStep() {
-        Life acknowledged = heard(acknowledged(null), Set.of("log"), NONE);
+        StoredAlert acknowledged = heard(acknowledged(null), Set.of("log"), NONE);
         assertThat(notified(acknowledged, Set.of("log"), ACKNOWLEDGED, FELL)).containsExactly("log ACKNOWLEDGED");
-        Life firing = heard(firing(), Set.of("log"), NONE);
+        StoredAlert firing = heard(firing(), Set.of("log"), NONE);
         assertThat(notified(firing, Set.of("log"), ACK_EXPIRED, FELL)).containsExactly("log ACK_EXPIRED");
     }
 
@@ -168,9 +172,9 @@ class NotificationPlannerTest {
                 Set.of("log", "mail"),
                 OnCallFixtures.onCallSettings(Map.of("mail", "slack"), Map.of(), Map.of()),
                 List.of());
-        Life life = heard(firing(), NONE, Set.of("slack"));
-        List<Transition> fired = List.of(
-                ModelFixtures.transition(life.alert().id(), 1, FIRED, NOW, Cause.READING, "why", null, List.of()));
+        StoredAlert life = heard(firing(), NONE, Set.of("slack"));
+        List<Transition> fired = List.of(ModelFixtures.transition(
+                life.alert().id(), 1, FIRED, NOW, TransitionCause.READING, "why", null, List.of()));
         Addressing.Addressed plan = address(life, fired, Set.of("log", "slack"), mail, Set.of());
         assertThat(plan.notifications())
                 .extracting(one -> one.receiver() + " " + one.routed())
@@ -188,15 +192,15 @@ class NotificationPlannerTest {
                         Map.of("ann", List.of(new Contact("phone", Duration.ZERO), new Contact("mail", MINUTE))),
                         Map.of()),
                 List.of());
-        Life life = heard(firing(), Set.of("phone", "mail", "ann"), NONE);
+        StoredAlert life = heard(firing(), Set.of("phone", "mail", "ann"), NONE);
         assertThat(due(life, RAISED, null, recipients)).containsExactly("mail 0", "phone 0");
         assertThat(due(life, ACK_EXPIRED, null, recipients)).containsExactly("mail 60", "phone 0");
-        assertThat(due(life, ROUTED, Reason.CONSEQUENCES, recipients)).containsExactly("phone 0");
+        assertThat(due(life, ROUTED, ChangeReason.CONSEQUENCES, recipients)).containsExactly("phone 0");
     }
 
-    private static List<String> due(Life life, ChangeKind kind, Reason reason, Recipients recipients) {
-        Transition one =
-                new Transition(life.alert().id(), 1, kind, reason, NOW, Cause.READING, "why", null, List.of(), null);
+    private static List<String> due(StoredAlert life, ChangeKind kind, ChangeReason reason, Recipients recipients) {
+        Transition one = new Transition(
+                life.alert().id(), 1, kind, reason, NOW, TransitionCause.READING, "why", null, List.of(), null);
         return address(life, List.of(one), Set.of("ann"), recipients, Set.of("phone", "mail")).notifications().stream()
                 .map(n -> n.receiver() + " "
                         + Duration.between(NOW, n.nextAttemptAt()).toSeconds())
@@ -205,7 +209,7 @@ class NotificationPlannerTest {
 
     @Test
     void receiverRoutedLaterIsNotifiedOfAFiringAlert() {
-        Life life = heard(firing(), Set.of("log"), NONE);
+        StoredAlert life = heard(firing(), Set.of("log"), NONE);
         assertThat(notified(life, Set.of("log", "slack"))).containsExactly("slack ROUTED");
         assertThat(notified(life, Set.of("log", "slack"), STALE)).containsExactly("slack ROUTED");
         assertThat(notified(heard(acknowledged(null), Set.of("log"), NONE), Set.of("slack")))

@@ -5,18 +5,18 @@ import static io.tocsin.monitor.SampleTelemetry.head;
 import static io.tocsin.monitor.SampleTelemetry.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.bus.LifeJson;
 import io.tocsin.evaluate.RuleFinder;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
-import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.json.StoredAlertJson;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -180,7 +180,7 @@ class AlertExplanationTest {
     @Test
     void unconfiguredReceiverIsStoredWithTheAlert() {
         fixture.put(0, component("n1", "store", 0, HealthStatus.UNHEALTHY));
-        Life life = fixture.life(fixture.alert("component_unhealthy").id());
+        StoredAlert life = fixture.life(fixture.alert("component_unhealthy").id());
         assertThat(life.tracking().passedOver()).containsExactly("teams");
         assertThat(SuppressionReasons.of(fixture.monitor(), life.alert().id())
                         .getJsonObject(0)
@@ -202,7 +202,7 @@ class AlertExplanationTest {
                 then insertLogical(Finding.of("memory_usage", $u).warning("high")); end
                 """);
         fixture.restart(10, without);
-        Life over = fixture.life(id);
+        StoredAlert over = fixture.life(id);
         assertThat(over.alert().resolution().because()).isEqualTo("policy changed");
         assertThat(over.alert().ruleHash()).isEqualTo(then);
         assertThat(over.because()).singleElement().satisfies(because -> {
@@ -215,9 +215,9 @@ class AlertExplanationTest {
     @Test
     void storedReasonsAreSmall() {
         fixture.put(0, memory("n1", 0, 90), component("n1", "store", 0, HealthStatus.UNHEALTHY));
-        LifeJson json = new LifeJson();
+        StoredAlertJson json = new StoredAlertJson();
         for (Alert alert : fixture.alerts()) {
-            Life life = fixture.life(alert.id());
+            StoredAlert life = fixture.life(alert.id());
             assertThat(json.because(life.because()).length()
                             + json.tracking(life.tracking()).length())
                     .isLessThan(2048);

@@ -4,8 +4,8 @@ import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Head;
-import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Metric;
 import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.silence.MatcherSet;

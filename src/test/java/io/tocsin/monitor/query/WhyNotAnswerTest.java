@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Release;
 import io.tocsin.Slow;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.ExceptionLookup;
 import io.tocsin.evaluate.RandomFacts;
 import io.tocsin.evaluate.RuleSet;
@@ -23,7 +24,6 @@ import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.LatencyMetric;
-import io.tocsin.model.Life;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
@@ -32,13 +32,13 @@ import io.tocsin.model.Percentile;
 import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Trend;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.scenario.ScenarioFacts;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -204,7 +204,7 @@ class WhyNotAnswerTest {
     @Test
     void openAlertOfARowIsFound() {
         AlertKey key = new AlertKey("main", "queue_depth_high", "n1");
-        Life life = AlertBuilder.of(key, RandomFacts.NOW).life();
+        StoredAlert life = AlertBuilder.of(key, RandomFacts.NOW).life();
         for (String severity : List.of("warning", "critical")) {
             String rule = "queue_depth of any node is too high, " + severity;
             assertThat(ask(rule, "n1", List.of(), List.of("n1"), Map.of(key, life))
@@ -414,13 +414,18 @@ class WhyNotAnswerTest {
     }
 
     private static JsonObject ask(
-            String rule, String node, List<Object> facts, List<String> nodes, Map<AlertKey, Life> lives) {
+            String rule, String node, List<Object> facts, List<String> nodes, Map<AlertKey, StoredAlert> lives) {
         Explanation found = RULES.whyNot(rule).explain(facts, node);
         return new WhyNotAnswer(request(rule, node, facts, nodes, lives, null), found).json();
     }
 
     private static WhyNotRequest request(
-            String rule, String node, List<Object> facts, List<String> nodes, Map<AlertKey, Life> lives, String fault) {
+            String rule,
+            String node,
+            List<Object> facts,
+            List<String> nodes,
+            Map<AlertKey, StoredAlert> lives,
+            String fault) {
         return request(RULES, rule, node, facts, nodes, lives, fault);
     }
 
@@ -430,7 +435,7 @@ class WhyNotAnswerTest {
             String node,
             List<Object> facts,
             List<String> nodes,
-            Map<AlertKey, Life> lives,
+            Map<AlertKey, StoredAlert> lives,
             String fault) {
         return new WhyNotRequest(
                 rules.written(rule),

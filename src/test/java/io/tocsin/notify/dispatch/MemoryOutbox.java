@@ -1,11 +1,11 @@
 package io.tocsin.notify.dispatch;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.store.FencedException;
 import io.tocsin.store.LeaseHeldException;
 import io.tocsin.store.Outbox;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -4,8 +4,6 @@ import static io.tocsin.notify.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.NotificationState;
 import io.tocsin.monitor.port.ReceiversResponse.Attempt;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Receiver;
@@ -15,6 +13,8 @@ import io.tocsin.notify.log.LogSettings;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.NotificationState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

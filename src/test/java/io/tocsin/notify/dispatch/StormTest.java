@@ -11,20 +11,14 @@ import io.tocsin.fake.FakeSlack;
 import io.tocsin.fake.Fault;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Life;
 import io.tocsin.model.ModelFixtures;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Reason;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Tracking;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.notify.TestReceivers;
 import io.tocsin.notify.slack.SlackFixtures;
 import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.platform.secret.Secret;
 import io.tocsin.store.PostgresServer;
 import io.tocsin.store.SqlStore;
 import io.tocsin.store.SqliteTemplate;
@@ -32,6 +26,12 @@ import io.tocsin.store.Store;
 import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.StoreSettings;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.LifecycleState;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -257,7 +257,7 @@ class StormTest {
                         null,
                         clock.instant(),
                         List.of()))
-                .map(one -> one.because(Reason.MAINTENANCE_OVER))
+                .map(one -> one.because(ChangeReason.MAINTENANCE_OVER))
                 .toList();
         store.commit(StoreFixtures.transaction(
                         "default",
@@ -367,9 +367,9 @@ class StormTest {
                         ChangeKind.FIRED,
                         clock.instant()))
                 .toList();
-        Tracking tracking = ModelFixtures.tracking(1, List.of(), null, Set.of("slack"), Set.of());
+        LifecycleState tracking = ModelFixtures.tracking(1, List.of(), null, Set.of("slack"), Set.of());
         List<Transaction.Change> changes = notifications.stream()
-                .map(one -> new Transaction.Change(new Life(one.alert(), tracking, List.of()), List.of(), false))
+                .map(one -> new Transaction.Change(new StoredAlert(one.alert(), tracking, List.of()), List.of(), false))
                 .toList();
         store.commit(StoreFixtures.transaction(
                         "default",
@@ -528,7 +528,8 @@ class StormTest {
     }
 
     private void store(Alert alert, Notification... notifications) {
-        Life life = new Life(alert, ModelFixtures.tracking(1, List.of(), null, Set.of("slack"), Set.of()), List.of());
+        StoredAlert life = new StoredAlert(
+                alert, ModelFixtures.tracking(1, List.of(), null, Set.of("slack"), Set.of()), List.of());
         Transaction.Change change = new Transaction.Change(life, List.of(), false);
         store.commit(StoreFixtures.transaction(
                         "default",

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.bus.LocalCodec;
-import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.notify.ReceiverHealth;
+import io.tocsin.platform.call.LocalCodec;
 import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.sources.TelemetryBatch;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;

@@ -1,7 +1,7 @@
 package io.tocsin.notify.pagerduty;
 
-import io.tocsin.model.Secret;
 import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.platform.secret.Secret;
 
 /** Creates values of this package with defaults for what most tests leave open. */
 public final class PagerDutyFixtures {

@@ -8,16 +8,16 @@ import io.tocsin.fake.FakePagerDuty.State;
 import io.tocsin.fake.Fault;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.FencingCheck;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -214,7 +214,7 @@ class PagerDutyReceiverTest {
         Alert alert = SampleNotifications.alert(node, Severity.CRITICAL, AlertState.FIRING, revision)
                 .in(new Incident("shared", List.of(), 0));
         return SampleNotifications.notification("pagerduty", alert, ChangeKind.FIRED)
-                .because(Reason.RELEASED);
+                .because(ChangeReason.RELEASED);
     }
 
     /** Without a webhook, Tocsin does not know that people have acknowledged the incident at PagerDuty. */

@@ -16,23 +16,23 @@ import io.tocsin.fake.SignedRequest;
 import io.tocsin.fake.TwilioWebhooks;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.Answer;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.ReceiverHealth;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.oncall.service.PlainText;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.PostgresServer;
 import io.tocsin.store.SqlStore;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreSettings;
 import io.tocsin.store.TestStores;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -70,7 +70,7 @@ class CallsTest {
     }
 
     private PhoneFixture with(Store store) {
-        phone = new PhoneFixture(vertx, store, WayKind.CALL);
+        phone = new PhoneFixture(vertx, store, ContactMethodKind.CALL);
         twilio = phone.twilio;
         return phone;
     }

@@ -16,17 +16,10 @@ import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Episode;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Resolution;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.WayKind;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.monitor.port.Query;
 import io.tocsin.notify.Answer;
@@ -43,9 +36,16 @@ import io.tocsin.oncall.service.Ways;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreFixtures;
 import io.tocsin.store.Transaction;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Episode;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
+import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
@@ -106,13 +106,13 @@ final class PhoneFixture implements AutoCloseable {
 
     private final Store store;
     private final long epoch;
-    private final WayKind way;
+    private final ContactMethodKind way;
     private PhoneSettings.Way settings;
     private PhoneLogs alone;
     private String answering;
     private String dispatching;
 
-    PhoneFixture(Vertx vertx, Store store, WayKind way) {
+    PhoneFixture(Vertx vertx, Store store, ContactMethodKind way) {
         this.vertx = vertx;
         this.store = store;
         this.way = way;
@@ -254,8 +254,8 @@ final class PhoneFixture implements AutoCloseable {
                 .alert();
     }
 
-    private Life life(Alert alert) {
-        Life life = AlertBuilder.like(alert).life().with(alert);
+    private StoredAlert life(Alert alert) {
+        StoredAlert life = AlertBuilder.like(alert).life().with(alert);
         return episode == null
                 ? life
                 : AlertBuilder.inEpisode(life, alert.id().equals(episode.firstId()) ? 1 : 2, episode);
@@ -444,7 +444,7 @@ final class PhoneFixture implements AutoCloseable {
         }
 
         @Override
-        public Future<Void> report(String person, WayKind about, String problem) {
+        public Future<Void> report(String person, ContactMethodKind about, String problem) {
             String works = about.receiver(person) + " works";
             String report = problem == null ? works : about.receiver(person) + " " + problem;
             if (!report.equals(reports.isEmpty() ? works : reports.get(reports.size() - 1))) {
@@ -454,7 +454,7 @@ final class PhoneFixture implements AutoCloseable {
         }
 
         @Override
-        public Future<Void> tellElsewhere(String person, WayKind about, String text) {
+        public Future<Void> tellElsewhere(String person, ContactMethodKind about, String text) {
             toldElsewhere.add(text);
             return Future.succeededFuture();
         }

@@ -9,10 +9,10 @@ import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakeTwilio;
 import io.tocsin.fake.Fault;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.TestStores;
+import io.tocsin.tracking.NotificationState;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ class SendersTest {
     }
 
     /** Starts with these keys, and has a critical alert fire. Returns the names of ann's receivers. */
-    private List<String> fire(WayKind way, String... keys) throws Exception {
+    private List<String> fire(ContactMethodKind way, String... keys) throws Exception {
         phone = new PhoneFixture(vertx, TestStores.sqlite(data), way);
         twilio = phone.twilio;
         Path file = Files.writeString(data.resolve("tocsin.yaml"), """
@@ -70,20 +70,21 @@ class SendersTest {
 
     @Test
     void smsHaveANumberOfTheirOwn() throws Exception {
-        fire(WayKind.SMS, TOKEN, FROM, LINKED, "sms_from: '" + FakeTwilio.MOBILE + "'");
+        fire(ContactMethodKind.SMS, TOKEN, FROM, LINKED, "sms_from: '" + FakeTwilio.MOBILE + "'");
         assertThat(twilio.awaitSms(1).from()).isEqualTo(FakeTwilio.MOBILE);
         assertThat(twilio.awaitSms(1).body()).contains("Reply ACK");
     }
 
     @Test
     void callsKeepTheirNumberWhateverSendsTheSms() throws Exception {
-        fire(WayKind.CALL, TOKEN, FROM, LINKED, "sms_from: Tocsin");
+        fire(ContactMethodKind.CALL, TOKEN, FROM, LINKED, "sms_from: Tocsin");
         assertThat(twilio.awaitCall(1).pickUpAndPress("1")).isEqualTo("Acknowledged. Goodbye.");
     }
 
     @Test
     void smsFromANameAsksForNoReplyAndNeedsNoNumber() throws Exception {
-        assertThat(fire(WayKind.SMS, TOKEN, LINKED, "sms_from: Shop Ops")).containsExactly("ann/sms");
+        assertThat(fire(ContactMethodKind.SMS, TOKEN, LINKED, "sms_from: Shop Ops"))
+                .containsExactly("ann/sms");
         FakeTwilio.Sms sms = twilio.awaitSms(1);
         assertThat(sms.from()).isEqualTo("Shop Ops");
         assertThat(sms.body()).contains("\n" + LINK + "/answer/").doesNotContain("Reply");
@@ -93,7 +94,7 @@ class SendersTest {
 
     @Test
     void messagingServiceChoosesTheSenderAndItsSmsIsFoundAfterALostResponse() throws Exception {
-        fire(WayKind.SMS, TOKEN, FROM, LINKED, "messaging_service_sid: " + FakeTwilio.MESSAGING_SERVICE);
+        fire(ContactMethodKind.SMS, TOKEN, FROM, LINKED, "messaging_service_sid: " + FakeTwilio.MESSAGING_SERVICE);
         assertThat(twilio.awaitSms(1).from()).isEqualTo(FakeTwilio.MOBILE);
         twilio.awaitSms(1).deliver();
         phone.awaitEmptyOutbox();
@@ -111,7 +112,7 @@ class SendersTest {
     @Test
     void apiKeyNeedsNoAuthTokenWithoutCallbacksAndTheSmsKeepsItsLink() throws Exception {
         fire(
-                WayKind.SMS,
+                ContactMethodKind.SMS,
                 FROM,
                 "api_key_sid: " + FakeTwilio.API_KEY,
                 "api_key_secret: " + FakeTwilio.API_SECRET,
@@ -126,7 +127,7 @@ class SendersTest {
 
     @Test
     void twilioAndPhonesReachTocsinAtDifferentAddresses() throws Exception {
-        fire(WayKind.SMS, TOKEN, FROM, LINKED, "callback_url: 'https://hooks.example.org/'");
+        fire(ContactMethodKind.SMS, TOKEN, FROM, LINKED, "callback_url: 'https://hooks.example.org/'");
         assertThat(twilio.awaitSms(1).body()).contains("Reply ACK or open " + LINK + "/answer/");
         twilio.awaitSms(1).deliver();
         phone.awaitEmptyOutbox();
@@ -136,7 +137,7 @@ class SendersTest {
 
     @Test
     void smsGoesOutWithoutACallbackAddressThatTwilioRefuses() throws Exception {
-        fire(WayKind.SMS, TOKEN, FROM, "link: 'http://tocsin:8626'");
+        fire(ContactMethodKind.SMS, TOKEN, FROM, "link: 'http://tocsin:8626'");
         assertThat(twilio.awaitSms(1).body())
                 .contains("http://tocsin:8626/answer/")
                 .doesNotContain("Reply");

@@ -13,17 +13,17 @@ import io.tocsin.fake.Fault;
 import io.tocsin.fake.SignedRequest;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.GroupLink;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Severity;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.ReceiverHealth;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.oncall.service.PlainText;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.TestStores;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -51,7 +51,7 @@ class SmsTest {
 
     @BeforeEach
     void start(Vertx vertx, @TempDir Path data) {
-        phone = new PhoneFixture(vertx, TestStores.sqlite(data), WayKind.SMS).start(LINK, 5);
+        phone = new PhoneFixture(vertx, TestStores.sqlite(data), ContactMethodKind.SMS).start(LINK, 5);
         twilio = phone.twilio;
     }
 

@@ -3,11 +3,11 @@ package io.tocsin.notify.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;

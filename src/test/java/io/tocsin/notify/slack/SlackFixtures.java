@@ -1,7 +1,7 @@
 package io.tocsin.notify.slack;
 
-import io.tocsin.model.Secret;
 import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.platform.secret.Secret;
 import java.util.Map;
 
 /** Creates values of this package with defaults for what most tests leave open. */

@@ -2,7 +2,7 @@ package io.tocsin.notify.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.Secret;
+import io.tocsin.platform.secret.Secret;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;

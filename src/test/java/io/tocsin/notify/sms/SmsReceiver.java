@@ -1,6 +1,5 @@
 package io.tocsin.notify.sms;
 
-import io.tocsin.model.Notification;
 import io.tocsin.model.Text;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
@@ -10,6 +9,7 @@ import io.tocsin.notify.Receiver;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.template.Wording;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.tocsin.notify.sms;
 
-import io.tocsin.model.Secret;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.platform.secret.Secret;
 import java.time.Duration;
 
 /**

@@ -3,14 +3,14 @@ package io.tocsin.notify.template;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.LogCapture;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.ReceiverSettings.Mistake;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;

@@ -10,10 +10,7 @@ import io.tocsin.fake.FakePushover;
 import io.tocsin.fake.Fault;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.DeliveryResult.Delivered;
@@ -27,6 +24,9 @@ import io.tocsin.notify.SampleNotifications;
 import io.tocsin.notify.TestReceivers;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -142,7 +142,7 @@ class PushoverTest {
     @Test
     void quietNewsOfACauseLeavesThePageRinging() throws Exception {
         deliver(change("n1", ChangeKind.FIRED));
-        deliver(change("n1", ChangeKind.FIRED).following(false, false).because(Reason.CONSEQUENCES));
+        deliver(change("n1", ChangeKind.FIRED).following(false, false).because(ChangeReason.CONSEQUENCES));
         assertThat(pushover.ringing()).hasSize(1);
         assertThat(pushover.received()).extracting(one -> one.get("priority")).containsExactly("2", "-1");
     }

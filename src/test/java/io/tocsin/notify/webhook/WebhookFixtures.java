@@ -1,8 +1,8 @@
 package io.tocsin.notify.webhook;
 
-import io.tocsin.model.Secret;
 import io.tocsin.notify.template.TextFormat;
 import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.platform.secret.Secret;
 import java.util.List;
 import java.util.Map;
 

@@ -1,9 +1,9 @@
 package io.tocsin.notify.webpush;
 
-import static io.tocsin.model.Tokens.decode;
+import static io.tocsin.platform.secret.Tokens.decode;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.Tokens;
+import io.tocsin.platform.secret.Tokens;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import org.junit.jupiter.api.Test;

@@ -9,12 +9,7 @@ import io.tocsin.fake.FakePushService;
 import io.tocsin.fake.Fault;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.AnswerPaths;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.DeliveryResult.Retry;
@@ -26,8 +21,13 @@ import io.tocsin.notify.webpush.PushDevices.Subscription;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.service.PlainText;
 import io.tocsin.oncall.service.Ways;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.recipients.ContactMethodKind;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.DocumentStore;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -482,13 +482,13 @@ class WebPushReceiverTest {
         }
 
         @Override
-        public Future<Void> report(String person, WayKind way, String problem) {
+        public Future<Void> report(String person, ContactMethodKind way, String problem) {
             state = problem == null ? "works" : problem;
             return Future.succeededFuture();
         }
 
         @Override
-        public Future<Void> tellElsewhere(String person, WayKind about, String text) {
+        public Future<Void> tellElsewhere(String person, ContactMethodKind about, String text) {
             told.add(text);
             return Future.succeededFuture();
         }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.membership.Ownership;
-import io.tocsin.model.Takeover;
 import io.tocsin.monitor.lane.FixedOwnership;
 import io.tocsin.monitor.owner.MemoryDocuments;
 import io.tocsin.oncall.OnCall;
@@ -13,6 +12,7 @@ import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.recipients.RotaOverride;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.store.MemoryRecords;
 import io.vertx.core.Vertx;
@@ -55,7 +55,7 @@ class OnCallVerticleTest {
     void takeoverIsInForceOnAllMembersOnceItIsAnswered(Vertx vertx) {
         FixedOwnership members = new FixedOwnership();
         List<Ownership> views = List.of(members.of("a"), members.of("b"));
-        MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
+        MemoryRecords<RotaOverride> store = new MemoryRecords<>(RotaOverride::id);
         List<OnCall> states = List.of(onCall(), onCall());
         for (int i = 0; i < 2; i++) {
             vertx.deployVerticle(new OnCallVerticle(
@@ -90,7 +90,7 @@ class OnCallVerticleTest {
 
     @Test
     void takeoverOrAbsenceThatIsAskedForAgainIsStoredOnce(Vertx vertx) {
-        MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
+        MemoryRecords<RotaOverride> store = new MemoryRecords<>(RotaOverride::id);
         AtomicReference<Instant> now = new AtomicReference<>(NOW);
         OnCall state = onCall();
         vertx.deployVerticle(new OnCallVerticle(
@@ -102,7 +102,7 @@ class OnCallVerticleTest {
             requests.takeOver(JsonObject.of("until", "18:00", "created_by", person), AccountScope.ALL)
                     .await();
         }
-        assertThat(store.all()).extracting(Takeover::person).containsExactlyInAnyOrder("bob", "ann", "bob");
+        assertThat(store.all()).extracting(RotaOverride::person).containsExactlyInAnyOrder("bob", "ann", "bob");
 
         for (String until : List.of("18:00", "18:00", "19:00")) {
             now.set(now.get().plusSeconds(5));
@@ -114,7 +114,7 @@ class OnCallVerticleTest {
 
     @Test
     void storedTakeoverIsInForceAndAnsweredThoughItCannotBeReadAgain(Vertx vertx) {
-        MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
+        MemoryRecords<RotaOverride> store = new MemoryRecords<>(RotaOverride::id);
         OnCall state = onCall();
         vertx.deployVerticle(new OnCallVerticle(
                         state, store, documents, Ownership.alone(null), () -> NOW, ports.all.onCall()))
@@ -130,14 +130,14 @@ class OnCallVerticleTest {
     @Test
     void memberThatBeginsToTakePartReadsTheTakeovers(Vertx vertx) {
         FixedOwnership members = new FixedOwnership();
-        MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
+        MemoryRecords<RotaOverride> store = new MemoryRecords<>(RotaOverride::id);
         OnCall state = onCall();
         vertx.deployVerticle(
                         new OnCallVerticle(state, store, documents, members.of("a"), () -> NOW, ports.all.onCall()))
                 .toCompletionStage()
                 .toCompletableFuture()
                 .join();
-        store.save(new Takeover("t1", "oncall", "bob", NOW, NOW.plusSeconds(3600), "bob", NOW));
+        store.save(new RotaOverride("t1", "oncall", "bob", NOW, NOW.plusSeconds(3600), "bob", NOW));
 
         members.assign("c1", "a");
 
@@ -149,7 +149,7 @@ class OnCallVerticleTest {
     void runningMemberFollowsTheRotasOfOneThatStarts(Vertx vertx) {
         FixedOwnership members = new FixedOwnership();
         List<Ownership> views = List.of(members.of("a"), members.of("b"));
-        MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
+        MemoryRecords<RotaOverride> store = new MemoryRecords<>(RotaOverride::id);
         OnCall running = onCall();
         StoredRotas.adopt(running, documents, NOW);
         vertx.deployVerticle(new OnCallVerticle(running, store, documents, views.get(0), () -> NOW, ports.all.onCall()))
@@ -170,7 +170,7 @@ class OnCallVerticleTest {
 
     @Test
     void onlyEventsThatChangeGetAHigherSequence(Vertx vertx) {
-        MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
+        MemoryRecords<RotaOverride> store = new MemoryRecords<>(RotaOverride::id);
         AtomicReference<Instant> now = new AtomicReference<>(NOW);
         vertx.deployVerticle(new OnCallVerticle(
                         onCall(), store, documents, Ownership.alone(null), now::get, ports.all.onCall()))

@@ -3,8 +3,6 @@ package io.tocsin.oncall.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.model.Takeover;
-import io.tocsin.model.WayKind;
 import io.tocsin.monitor.owner.MemoryDocuments;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallFixtures;
@@ -15,6 +13,8 @@ import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.recipients.RotaOverride;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -51,7 +51,7 @@ class ShiftNoticeVerticleTest {
         Layer layer = OnCallFixtures.layer(
                 List.of("ann"), LocalDateTime.parse("2026-03-02T09:00"), Duration.ofDays(7), true, List.of());
         PersonSettings ann = OnCallFixtures.personSettings(
-                "+436601111111", ways, null, ZoneOffset.UTC, Set.of(WayKind.SMS, WayKind.CALL));
+                "+436601111111", ways, null, ZoneOffset.UTC, Set.of(ContactMethodKind.SMS, ContactMethodKind.CALL));
         return new OnCall(
                 Set.of("ann/sms", "ann/call", "pager", "mail", "bob"),
                 new OnCallSettings(
@@ -94,7 +94,7 @@ class ShiftNoticeVerticleTest {
     private void bobTakesOver() {
         Instant tomorrow = START.plus(Duration.ofDays(1));
         onCall.put(
-                List.of(new Takeover(
+                List.of(new RotaOverride(
                         "t", "oncall", "bob", tomorrow, tomorrow.plusSeconds(3600), "bob", clock.instant())),
                 START);
     }

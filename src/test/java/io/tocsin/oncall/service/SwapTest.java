@@ -3,7 +3,6 @@ package io.tocsin.oncall.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tocsin.model.Takeover;
 import io.tocsin.monitor.lane.FixedOwnership;
 import io.tocsin.monitor.owner.MemoryDocuments;
 import io.tocsin.oncall.OnCall;
@@ -13,6 +12,7 @@ import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.recipients.RotaOverride;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.store.MemoryRecords;
 import io.vertx.core.Vertx;
@@ -40,7 +40,7 @@ class SwapTest {
     private static final Instant NOW = Instant.parse("2026-03-18T10:00:00Z");
     private static final String REGULAR = "ann bob cem ann bob";
 
-    private final MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
+    private final MemoryRecords<RotaOverride> store = new MemoryRecords<>(RotaOverride::id);
     private final List<OnCall> members = List.of(onCall(), onCall());
     private final TestPorts ports = TestPorts.create();
     private final OnCallRequests requests = ports.onCall.caller();
@@ -132,10 +132,10 @@ class SwapTest {
     @Test
     void swapIsRefusedIfAnotherMemberHasJustChangedOneOfItsShifts() {
         Instant tuesday = Instant.parse("2026-03-24T08:00:00Z");
-        store.beforeSaving = () ->
-                store.save(new Takeover("other", "db", "cem", tuesday, tuesday.plus(Duration.ofDays(2)), "cem", NOW));
+        store.beforeSaving = () -> store.save(
+                new RotaOverride("other", "db", "cem", tuesday, tuesday.plus(Duration.ofDays(2)), "cem", NOW));
         assertThatThrownBy(() -> swap("\"with\": \"bob\"")).hasMessageContaining("nothing was swapped");
-        assertThat(store.stored()).extracting(Takeover::id).containsExactly("other");
+        assertThat(store.stored()).extracting(RotaOverride::id).containsExactly("other");
     }
 
     @Test

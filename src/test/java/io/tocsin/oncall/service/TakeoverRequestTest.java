@@ -3,12 +3,12 @@ package io.tocsin.oncall.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tocsin.model.Takeover;
-import io.tocsin.model.TimeParser;
 import io.tocsin.oncall.OnCallFixtures;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.platform.time.TimeParser;
+import io.tocsin.recipients.RotaOverride;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,7 +51,7 @@ class TakeoverRequestTest {
     })
     void endIsTheNextSuchTime(Instant now, String field, String value, Instant end) {
         JsonObject request = new JsonObject().put(field, value).put("created_by", "Ann@desk");
-        Takeover takeover = new TakeoverRequest(request, SETTINGS, RECIPIENTS, at(now)).read();
+        RotaOverride takeover = new TakeoverRequest(request, SETTINGS, RECIPIENTS, at(now)).read();
         assertThat(takeover.person()).isEqualTo("ann");
         assertThat(takeover.startsAt()).isEqualTo(now);
         assertThat(takeover.endsAt()).isEqualTo(end);

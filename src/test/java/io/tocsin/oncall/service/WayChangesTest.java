@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Takeover;
-import io.tocsin.model.WayKind;
 import io.tocsin.monitor.lane.FixedOwnership;
 import io.tocsin.monitor.owner.MemoryDocuments;
 import io.tocsin.oncall.OnCall;
@@ -17,6 +15,8 @@ import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.recipients.RotaOverride;
 import io.tocsin.store.MemoryRecords;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -79,7 +79,7 @@ class WayChangesTest {
                         Map.of(
                                 "ann",
                                 OnCallFixtures.personSettings(
-                                        CONFIGURED, chain, null, ZoneOffset.UTC, Set.of(WayKind.values())))));
+                                        CONFIGURED, chain, null, ZoneOffset.UTC, Set.of(ContactMethodKind.values())))));
     }
 
     @BeforeEach
@@ -99,7 +99,7 @@ class WayChangesTest {
         });
         FixedOwnership ownership = new FixedOwnership();
         List<Ownership> views = List.of(ownership.of("a"), ownership.of("b"));
-        MemoryRecords<Takeover> takeovers = new MemoryRecords<>(Takeover::id);
+        MemoryRecords<RotaOverride> takeovers = new MemoryRecords<>(RotaOverride::id);
         for (int i = 0; i < 2; i++) {
             vertx.deployVerticle(new OnCallVerticle(
                             members.get(i),
@@ -148,9 +148,9 @@ class WayChangesTest {
     @Test
     void waysMoveUpUntilPushIsSwitchedOnAndAPersonWithoutAWayIsPassedOver() {
         assertNotified("ann/sms 0", "ann/call 3");
-        services.report("ann", WayKind.PUSH, null).await();
+        services.report("ann", ContactMethodKind.PUSH, null).await();
         assertNotified("ann/push 0", "ann/sms 2", "ann/call 5");
-        for (WayKind way : WayKind.values()) {
+        for (ContactMethodKind way : ContactMethodKind.values()) {
             services.report("ann", way, "is gone").await();
         }
         assertNotified("bob 0");
@@ -198,7 +198,8 @@ class WayChangesTest {
 
     @Test
     void numberCountsOnceItsCodeIsEntered() {
-        services.report("ann", WayKind.SMS, "the number does not exist").await();
+        services.report("ann", ContactMethodKind.SMS, "the number does not exist")
+                .await();
         requests.sendCode("ann", "+43 (0)660 222 22-22", null).await();
         Message message = next();
         assertThat(message.receiver() + " " + message.text().number()).isEqualTo("ann/sms " + OTHER);
@@ -239,7 +240,8 @@ class WayChangesTest {
 
     @Test
     void testHasTheResultOfEachWayAndLeavesTheMarkToItsService() {
-        services.report("ann", WayKind.CALL, "the number does not exist").await();
+        services.report("ann", ContactMethodKind.CALL, "the number does not exist")
+                .await();
         requests.test("ann").await();
         assertThat(results())
                 .containsExactly(
@@ -252,13 +254,14 @@ class WayChangesTest {
         });
         // only the service knows whether the message has arrived
         assertNotified("ann/sms 0");
-        services.report("ann", WayKind.CALL, null).await();
+        services.report("ann", ContactMethodKind.CALL, null).await();
         assertNotified("ann/sms 0", "ann/call 3");
     }
 
     @Test
     void testTriesPushThatHasFailed() {
-        services.report("ann", WayKind.PUSH, "is refused on every device").await();
+        services.report("ann", ContactMethodKind.PUSH, "is refused on every device")
+                .await();
         requests.test("ann").await();
         assertThat(results()).startsWith("push sending: null");
         assertThat(next().receiver()).isEqualTo("ann/push");
@@ -278,8 +281,9 @@ class WayChangesTest {
 
     @Test
     void noticeGoesByTheFirstOtherWayThatAcceptsIt() {
-        services.report("ann", WayKind.PUSH, null).await();
-        services.tellElsewhere("ann", WayKind.CALL, "Calls are held back.").await();
+        services.report("ann", ContactMethodKind.PUSH, null).await();
+        services.tellElsewhere("ann", ContactMethodKind.CALL, "Calls are held back.")
+                .await();
         Message first = next();
         first.answer(false, "gone");
         assertThat(List.of(first, next()))

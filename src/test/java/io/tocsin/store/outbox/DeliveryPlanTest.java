@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.plan.SampleChanges;
 import io.tocsin.store.outbox.OutboxRow.Fate;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -105,7 +105,7 @@ class DeliveryPlanTest {
         boolean grows = words[0].equals("consequences");
         ChangeKind kind = grows ? ChangeKind.ROUTED : ChangeKind.valueOf(words[0].toUpperCase(Locale.ROOT));
         Notification n = SampleChanges.change("n1", revision, kind, Severity.WARNING, revision == 1, at(0))
-                .because(grows ? Reason.CONSEQUENCES : null);
+                .because(grows ? ChangeReason.CONSEQUENCES : null);
         OutboxRow row = OutboxRow.of(n);
         return switch (words[1]) {
             case "retried" -> attempted(n, Map.of());

@@ -3,13 +3,13 @@ package io.tocsin.store.outbox;
 import static io.tocsin.monitor.plan.SampleChanges.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.plan.SampleChanges;
 import io.tocsin.store.outbox.OutboxRow.Fate;
 import io.tocsin.store.outbox.OutboxRow.Key;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

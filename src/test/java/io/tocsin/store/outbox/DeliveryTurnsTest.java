@@ -1,23 +1,23 @@
 package io.tocsin.store.outbox;
 
-import static io.tocsin.model.ChangeKind.ACKNOWLEDGED;
-import static io.tocsin.model.ChangeKind.ACK_EXPIRED;
-import static io.tocsin.model.ChangeKind.ESCALATED;
-import static io.tocsin.model.ChangeKind.FIRED;
 import static io.tocsin.model.Severity.CRITICAL;
 import static io.tocsin.model.Severity.WARNING;
 import static io.tocsin.monitor.plan.SampleChanges.at;
+import static io.tocsin.tracking.ChangeKind.ACKNOWLEDGED;
+import static io.tocsin.tracking.ChangeKind.ACK_EXPIRED;
+import static io.tocsin.tracking.ChangeKind.ESCALATED;
+import static io.tocsin.tracking.ChangeKind.FIRED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Severity;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

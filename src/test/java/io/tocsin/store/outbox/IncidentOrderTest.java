@@ -1,19 +1,19 @@
 package io.tocsin.store.outbox;
 
-import static io.tocsin.model.ChangeKind.ACKNOWLEDGED;
-import static io.tocsin.model.ChangeKind.FIRED;
-import static io.tocsin.model.ChangeKind.RESOLVED;
-import static io.tocsin.model.NotificationState.PENDING;
-import static io.tocsin.model.NotificationState.SENT;
 import static io.tocsin.monitor.plan.SampleChanges.at;
+import static io.tocsin.tracking.ChangeKind.ACKNOWLEDGED;
+import static io.tocsin.tracking.ChangeKind.FIRED;
+import static io.tocsin.tracking.ChangeKind.RESOLVED;
+import static io.tocsin.tracking.NotificationState.PENDING;
+import static io.tocsin.tracking.NotificationState.SENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.plan.SampleChanges;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

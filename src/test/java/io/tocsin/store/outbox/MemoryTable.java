@@ -1,11 +1,11 @@
 package io.tocsin.store.outbox;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Reason;
 import io.tocsin.store.outbox.OutboxRow.Fate;
 import io.tocsin.store.outbox.OutboxRow.Key;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,7 +57,7 @@ final class MemoryTable {
     private Stream<Row> waitingBefore(Notification later) {
         return byAlert.get(later.alertId()).stream()
                 .filter(row -> row.is(NotificationState.PENDING) && row.n.revision() < later.revision())
-                .filter(row -> later.reason() != Reason.CONSEQUENCES)
+                .filter(row -> later.reason() != ChangeReason.CONSEQUENCES)
                 .filter(row -> later.change() != ChangeKind.FELL
                         || row.n.change() != ChangeKind.ACKNOWLEDGED && row.n.change() != ChangeKind.ACK_EXPIRED);
     }

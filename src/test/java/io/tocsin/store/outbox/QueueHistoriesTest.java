@@ -2,12 +2,12 @@ package io.tocsin.store.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Reason;
 import io.tocsin.store.outbox.QueueHistory.Event;
 import io.tocsin.store.outbox.QueueHistory.What;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -94,7 +94,7 @@ class QueueHistoriesTest {
 
         private void planned(Notification n) {
             if (n.state() == NotificationState.PENDING) {
-                needed = n.reason() == Reason.CONSEQUENCES ? needed : n;
+                needed = n.reason() == ChangeReason.CONSEQUENCES ? needed : n;
             } else {
                 // the end of a suppression notifies anew
                 needed = null;

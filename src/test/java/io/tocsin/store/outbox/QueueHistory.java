@@ -1,26 +1,26 @@
 package io.tocsin.store.outbox;
 
-import static io.tocsin.model.ChangeKind.ACKNOWLEDGED;
-import static io.tocsin.model.ChangeKind.ACK_EXPIRED;
-import static io.tocsin.model.ChangeKind.ESCALATED;
-import static io.tocsin.model.ChangeKind.FELL;
-import static io.tocsin.model.ChangeKind.FIRED;
-import static io.tocsin.model.ChangeKind.RAISED;
-import static io.tocsin.model.ChangeKind.RESOLVED;
-import static io.tocsin.model.ChangeKind.ROUTED;
-import static io.tocsin.model.NotificationState.FAILED;
-import static io.tocsin.model.NotificationState.PENDING;
-import static io.tocsin.model.NotificationState.SENT;
-import static io.tocsin.model.NotificationState.SKIPPED;
+import static io.tocsin.tracking.ChangeKind.ACKNOWLEDGED;
+import static io.tocsin.tracking.ChangeKind.ACK_EXPIRED;
+import static io.tocsin.tracking.ChangeKind.ESCALATED;
+import static io.tocsin.tracking.ChangeKind.FELL;
+import static io.tocsin.tracking.ChangeKind.FIRED;
+import static io.tocsin.tracking.ChangeKind.RAISED;
+import static io.tocsin.tracking.ChangeKind.RESOLVED;
+import static io.tocsin.tracking.ChangeKind.ROUTED;
+import static io.tocsin.tracking.NotificationState.FAILED;
+import static io.tocsin.tracking.NotificationState.PENDING;
+import static io.tocsin.tracking.NotificationState.SENT;
+import static io.tocsin.tracking.NotificationState.SKIPPED;
 
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.plan.SampleChanges;
 import io.tocsin.monitor.registry.StepBuilder;
 import io.tocsin.store.outbox.OutboxRow.Key;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.NotificationState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -126,7 +126,7 @@ final class QueueHistory {
         alert.acknowledged = kind == ACKNOWLEDGED || kind == FELL && alert.acknowledged;
         Severity severity = Severity.values()[random.nextInt(3)];
         Notification n = SampleChanges.change(alert.id, ++alert.revision, kind, severity, !alert.heard, now)
-                .because(kind == ROUTED ? Reason.CONSEQUENCES : null);
+                .because(kind == ROUTED ? ChangeReason.CONSEQUENCES : null);
         int dice = random.nextInt(10);
         if (dice == 0) {
             // suppressed, or its incident stays open

@@ -2,8 +2,8 @@ package io.tocsin.cli.admin.backup;
 
 import io.tocsin.api.runbook.Runbooks;
 import io.tocsin.evaluate.parse.RuleFolderListing;
-import io.tocsin.model.FileText;
 import io.tocsin.platform.files.FileErrors;
+import io.tocsin.platform.files.FileText;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,14 +1,15 @@
 package io.tocsin.cli.rules.draft;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.why.ValueText;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.Because;
-import io.tocsin.model.Life;
-import io.tocsin.model.RuleInfo;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.Severity;
 import io.tocsin.replay.ReplayedAlert;
+import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,9 +23,9 @@ import java.util.stream.Stream;
 /** Lists the alerts of a replay by rule: those that fire at its end, those that wait for their hold, and those that are over. */
 final class AlertLines {
     private final RuleSet rules;
-    private final List<Life> open;
+    private final List<StoredAlert> open;
     private final List<ReplayedAlert> resolved;
-    private final Map<String, List<Because>> firstReasons = new HashMap<>();
+    private final Map<String, List<StoredFinding>> firstReasons = new HashMap<>();
     private final Function<String, Sparklines> sparklines;
     private final BiFunction<Alert, Severity, List<Report.Notice>> notices;
 
@@ -41,7 +42,7 @@ final class AlertLines {
         this.open = replayed.monitors().stream()
                 .flatMap(monitor -> monitor.registry().openLives().stream())
                 .sorted(Comparator.comparing(
-                        Life::alert,
+                        StoredAlert::alert,
                         Comparator.comparing((Alert alert) -> alert.state() == AlertState.PENDING)
                                 .thenComparing(Alert::severity, Comparator.reverseOrder())
                                 .thenComparing(Alert::subject)))
@@ -77,12 +78,12 @@ final class AlertLines {
         return lines;
     }
 
-    private Stream<Life> openOf(String rule) {
+    private Stream<StoredAlert> openOf(String rule) {
         return open.stream().filter(life -> reasonsOf(life).anyMatch(one -> isOf(one, rule)));
     }
 
     /** With its earlier ones: an alert that has fallen to a warning still shows that the critical rule has fired. */
-    private Stream<Because> reasonsOf(Life life) {
+    private Stream<StoredFinding> reasonsOf(StoredAlert life) {
         return Stream.concat(
                 life.because().stream(), firstReasons.getOrDefault(life.alert().id(), List.of()).stream());
     }
@@ -91,24 +92,24 @@ final class AlertLines {
         return resolved.stream().filter(alert -> alert.reasons().stream().anyMatch(one -> isOf(one, rule)));
     }
 
-    private boolean isOf(Because reason, String rule) {
+    private boolean isOf(StoredFinding reason, String rule) {
         return reason.rule().name().equals(rule) || rule.equals(madeOf(reason));
     }
 
-    private String madeOf(Because reason) {
+    private String madeOf(StoredFinding reason) {
         RuleInfo rule = rules.written(reason.rule().name());
         return rule == null ? null : rule.madeOf();
     }
 
-    private Report.Raised line(Life life, String rule, boolean routed) {
+    private Report.Raised line(StoredAlert life, String rule, boolean routed) {
         Alert alert = life.alert();
         boolean pending = alert.state() == AlertState.PENDING;
-        Because reason =
+        StoredFinding reason =
                 reasonsOf(life).filter(one -> isOf(one, rule)).findFirst().orElseThrow();
         String keptBy = life.because().stream().anyMatch(one -> madeOf(one) == null)
                 ? null
                 : reason.facts().stream()
-                        .filter(fact -> Because.series(fact) != null)
+                        .filter(fact -> FactScope.seriesOf(fact) != null)
                         .map(ValueText::name)
                         .findFirst()
                         .orElse("staysWhile");
@@ -122,7 +123,7 @@ final class AlertLines {
                 routed ? notices.apply(alert, alert.severity()) : null);
     }
 
-    private Sparklines.Bars bars(String rule, Alert alert, List<Because> reasons) {
+    private Sparklines.Bars bars(String rule, Alert alert, List<StoredFinding> reasons) {
         return sparklines
                 .apply(alert.cluster())
                 .of(

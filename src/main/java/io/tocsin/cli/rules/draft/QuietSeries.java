@@ -1,10 +1,10 @@
 package io.tocsin.cli.rules.draft;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.evaluate.rules.RuleInput;
 import io.tocsin.model.Reading;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.replay.ReplayedAlert;
 import java.util.Collection;
 import java.util.Comparator;

@@ -8,10 +8,10 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Because;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Severity;
 import io.tocsin.replay.ReplayedAlert;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +97,7 @@ record Report(
                     alert.worst(),
                     alert.reasons().stream()
                             .filter(one -> one.severity() == alert.worst())
-                            .map(Because::message)
+                            .map(StoredFinding::message)
                             .findFirst()
                             .orElse(alert.last().message()));
         }

@@ -10,7 +10,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Head;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeText;
+import io.tocsin.platform.time.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -1,6 +1,7 @@
 package io.tocsin.cli.rules.draft;
 
 import io.tocsin.collect.metrics.DroppedMetrics;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.parse.FactGraph;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleOutline;
@@ -14,7 +15,6 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.DeclaredFact;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Reading;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Text;

@@ -1,9 +1,9 @@
 package io.tocsin.cli.rules.draft;
 
 import io.tocsin.cli.rules.tune.CaseWriter;
+import io.tocsin.display.RuleInfo;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Reading;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Telemetry;
 import io.tocsin.record.Excerpt;
 import io.tocsin.record.MetricExcerpt;

@@ -1,7 +1,7 @@
 package io.tocsin.cli.rules.draft;
 
-import io.tocsin.model.CounterRate;
 import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.sources.CounterRate;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

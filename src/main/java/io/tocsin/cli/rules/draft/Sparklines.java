@@ -2,9 +2,8 @@ package io.tocsin.cli.rules.draft;
 
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.parse.WindowSpec;
-import io.tocsin.model.Because;
-import io.tocsin.model.CounterRate;
 import io.tocsin.model.CounterStep;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Statistics;
@@ -12,6 +11,7 @@ import io.tocsin.model.Telemetry;
 import io.tocsin.model.Total;
 import io.tocsin.record.Excerpt;
 import io.tocsin.record.RecordingEntry;
+import io.tocsin.sources.CounterRate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.DoubleSummaryStatistics;
@@ -128,7 +128,7 @@ final class Sparklines {
 
     private List<Course> coursesOf(Object fact) {
         if (!(fact instanceof Total total)) {
-            return Stream.ofNullable(byKey.get(Because.series(fact))).toList();
+            return Stream.ofNullable(byKey.get(FactScope.seriesOf(fact))).toList();
         }
         WindowSpec spec = WindowSpec.of(total);
         List<String> names = List.of(total.metric(), CounterRate.nameOf(total.metric()));

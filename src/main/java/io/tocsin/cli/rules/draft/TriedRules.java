@@ -1,5 +1,6 @@
 package io.tocsin.cli.rules.draft;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.exceptions.ExceptionRow;
 import io.tocsin.evaluate.parse.FactGraph;
@@ -13,7 +14,6 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.LostNode;
 import io.tocsin.model.Outage;
 import io.tocsin.model.Recurrence;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Severity;
 import java.util.Comparator;
 import java.util.HashSet;

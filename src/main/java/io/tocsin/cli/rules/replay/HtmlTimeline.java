@@ -1,11 +1,11 @@
 package io.tocsin.cli.rules.replay;
 
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.model.TimeText;
+import io.tocsin.platform.time.TimeText;
 import io.tocsin.replay.ReplayedAlert;
+import io.tocsin.tracking.ChangeKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.tocsin.cli.rules.replay;
 
-import io.tocsin.model.FileText;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.platform.files.FileText;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingException;
 import io.tocsin.record.RecordingFileReader;

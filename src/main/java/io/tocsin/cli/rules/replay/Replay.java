@@ -1,12 +1,9 @@
 package io.tocsin.cli.rules.replay;
 
-import io.tocsin.bus.AlertJson;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.output.Terminal;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.platform.files.FileErrors;
@@ -14,6 +11,9 @@ import io.tocsin.record.RecordingException;
 import io.tocsin.replay.ReplayEngine;
 import io.tocsin.replay.ReplayOutcome;
 import io.tocsin.replay.ReplayedAlert;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.json.HistoryJson;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -261,7 +261,7 @@ public final class Replay {
             JsonArray transitions = new JsonArray();
             JsonArray escalations = new JsonArray();
             for (ReplayedAlert.Change change : alert.changes()) {
-                transitions.add(AlertJson.encode(change.transition())
+                transitions.add(HistoryJson.encode(change.transition())
                         .put("severity", change.severity().wire()));
                 if (change.transition().kind() == ChangeKind.ESCALATED) {
                     escalations.add(new JsonObject()

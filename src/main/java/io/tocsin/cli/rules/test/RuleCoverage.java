@@ -1,8 +1,8 @@
 package io.tocsin.cli.rules.test;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleAttributes;
-import io.tocsin.model.RuleInfo;
 import io.tocsin.scenario.CaseResult;
 import io.tocsin.scenario.ScenarioFile;
 import java.util.HashSet;

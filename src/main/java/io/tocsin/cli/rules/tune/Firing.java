@@ -1,13 +1,13 @@
 package io.tocsin.cli.rules.tune;
 
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Because;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.simulate.Delivery;
 import io.tocsin.replay.ReplayOutcome;
 import io.tocsin.replay.ReplayedAlert;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Notification;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * @param notified when each receiver first heard of it, other than by a message that wakes nobody
  * @param reasons why it fired
  */
-record Firing(Instant at, Severity worst, Instant worstAt, Map<String, Instant> notified, List<Because> reasons) {
+record Firing(Instant at, Severity worst, Instant worstAt, Map<String, Instant> notified, List<StoredFinding> reasons) {
     /** The changes that call for somebody's attention. */
     private static final Set<ChangeKind> CALLS =
             Set.of(ChangeKind.FIRED, ChangeKind.RAISED, ChangeKind.ESCALATED, ChangeKind.ACK_EXPIRED);

@@ -8,7 +8,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
-import io.tocsin.model.ZonedFormat;
+import io.tocsin.platform.time.ZonedFormat;
 import io.tocsin.record.Excerpt;
 import io.tocsin.replay.ReplayEngine;
 import io.tocsin.replay.ReplayOutcome;

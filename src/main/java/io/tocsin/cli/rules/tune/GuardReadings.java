@@ -1,9 +1,7 @@
 package io.tocsin.cli.rules.tune;
 
-import io.tocsin.model.Because;
-import io.tocsin.model.CounterRate;
+import io.tocsin.model.FactScope;
 import io.tocsin.model.Reading;
-import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.SystemState;
@@ -13,6 +11,9 @@ import io.tocsin.model.Timing;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Total;
 import io.tocsin.model.Trend;
+import io.tocsin.sources.CounterRate;
+import io.tocsin.sources.SeriesEnd;
+import io.tocsin.tracking.StoredFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,9 +37,9 @@ final class GuardReadings {
     private boolean looksBack;
 
     /** @param around in the order of their receipt */
-    GuardReadings(List<Because> reasons, List<Telemetry> around, Instant until) {
+    GuardReadings(List<StoredFinding> reasons, List<Telemetry> around, Instant until) {
 
-        for (Because because : reasons) {
+        for (StoredFinding because : reasons) {
             facts.addAll(because.facts());
             namesAll &= because.omitted() == 0
                     && (because.counted() == null || because.counted().complete());
@@ -48,7 +49,7 @@ final class GuardReadings {
                 looksBack |= !because.counted().trends().isEmpty();
             }
         }
-        facts.stream().map(Because::series).filter(Objects::nonNull).forEach(named::add);
+        facts.stream().map(FactScope::seriesOf).filter(Objects::nonNull).forEach(named::add);
         namesAll &= facts.stream().noneMatch(Total.class::isInstance);
         looksBack |= !lookBack(reasons).isZero();
         all = around.stream()
@@ -72,7 +73,7 @@ final class GuardReadings {
     }
 
     /** How far the windows, totals and trends among the reasons of an alert look back; zero if there is none. */
-    static Duration lookBack(List<Because> reasons) {
+    static Duration lookBack(List<StoredFinding> reasons) {
         return reasons.stream()
                 .flatMap(because -> because.facts().stream())
                 .map(fact -> fact instanceof Statistics window && !window.over().isEmpty()

@@ -1,8 +1,8 @@
 package io.tocsin.cli.rules.update;
 
 import io.tocsin.evaluate.parse.RuleFolder;
-import io.tocsin.model.FileText;
 import io.tocsin.model.Sha256;
+import io.tocsin.platform.files.FileText;
 import io.tocsin.platform.settings.ShippedFiles;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.tocsin.cli.run.check;
 
 import io.tocsin.evaluate.tables.ExternalReference;
-import io.tocsin.model.FileText;
 import io.tocsin.oncall.DefaultRoute;
+import io.tocsin.platform.files.FileText;
 import io.tocsin.platform.settings.ShippedFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,12 +9,12 @@ import io.tocsin.evaluate.routes.FallbackWarning;
 import io.tocsin.evaluate.tables.ExternalReference;
 import io.tocsin.evaluate.tables.ExternalReference.Kind;
 import io.tocsin.model.DidYouMean;
-import io.tocsin.model.TargetName;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.recipients.ContactMethodKind;
+import io.tocsin.recipients.DerivedReceiverName;
 import io.tocsin.recover.RecoverySettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -288,11 +288,12 @@ public final class ReferenceCheck {
                         ? recipients.ofDefaultRule(reference.name()).stream()
                         : Stream.of(reference.name()))
                 .toList();
-        names.removeIf(name -> WayKind.isWay(name) || TargetName.of(name).isPresent());
+        names.removeIf(name ->
+                ContactMethodKind.isWay(name) || DerivedReceiverName.of(name).isPresent());
         names.removeAll(recipients.possibleReceivers(null, named));
         Set<String> routed = new TreeSet<>(named);
         routed.addAll(receivers(loaded));
-        routed.removeIf(WayKind::isWay);
+        routed.removeIf(ContactMethodKind::isWay);
         List<RuleProblem> typos = loaded.settings().onCall().routedLike().entrySet().stream()
                 .filter(like -> names.remove(like.getKey()) && !routed.contains(like.getValue()))
                 .map(like -> typo(loaded, like.getKey(), like.getValue(), routed))

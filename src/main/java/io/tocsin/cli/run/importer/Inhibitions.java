@@ -1,7 +1,7 @@
 package io.tocsin.cli.run.importer;
 
 import io.tocsin.cli.output.YamlText;
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.tocsin.cli.run.importer;
 
-import io.tocsin.model.FileText;
 import io.tocsin.model.Loopback;
-import io.tocsin.model.Tokens;
 import io.tocsin.notify.webhook.EndingServices;
+import io.tocsin.platform.files.FileText;
+import io.tocsin.platform.secret.Tokens;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

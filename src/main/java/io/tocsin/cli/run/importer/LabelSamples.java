@@ -1,6 +1,6 @@
 package io.tocsin.cli.run.importer;
 
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.Text;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.tocsin.cli.run.importer;
 
-import io.tocsin.model.LabelMatcher;
+import io.tocsin.labels.LabelMatcher;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

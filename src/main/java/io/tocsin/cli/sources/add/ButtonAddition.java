@@ -2,12 +2,12 @@ package io.tocsin.cli.sources.add;
 
 import io.tocsin.connect.Connector;
 import io.tocsin.model.Loopback;
-import io.tocsin.model.Secret;
-import io.tocsin.model.Tokens;
 import io.tocsin.notify.AnswerPaths;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.webhook.NtfyButtonTrial;
 import io.tocsin.notify.webhook.WebhookSettings;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.platform.secret.Tokens;
 import io.vertx.core.Future;
 import java.net.URI;
 import java.time.Clock;

@@ -1,9 +1,9 @@
 package io.tocsin.cli.sources.add;
 
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.StoredWays;
 import io.tocsin.platform.settings.KindKeys;
+import io.tocsin.recipients.ContactMethodKind;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class Leftovers {
         if (stored.phone() != null) {
             things.put("a phone number", "./tocsin oncall phone " + person + " --remove");
         }
-        StoredWays.Report push = stored.reports().get(WayKind.PUSH);
+        StoredWays.Report push = stored.reports().get(ContactMethodKind.PUSH);
         if (push != null && !PersonWays.NO_DEVICE.equals(push.problem())) {
             things.put("devices for push", "remove them in the web UI");
         }

@@ -1,13 +1,13 @@
 package io.tocsin.cli.sources.add;
 
 import io.tocsin.cli.oncall.WaysCommand;
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.StoredWays;
 import io.tocsin.oncall.service.PersonResponse;
 import io.tocsin.oncall.service.PersonResponse.OfferedMethod;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ final class MemberWays {
         for (OfferedMethod offer : person.offered()) {
             String receiver = offer.receiver();
             String problem = offer.problem();
-            WayKind way = WayKind.of(receiver).orElse(null);
+            ContactMethodKind way = ContactMethodKind.of(receiver).orElse(null);
             if (way == null) {
                 stored = stored.withFailure(receiver, problem);
             } else if (way.needsNumber() ? number != null : !PersonWays.NO_DEVICE.equals(problem)) {

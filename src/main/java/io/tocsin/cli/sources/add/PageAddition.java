@@ -1,6 +1,5 @@
 package io.tocsin.cli.sources.add;
 
-import io.tocsin.bus.ProductVersion;
 import io.tocsin.cli.sources.add.Outcome.Result;
 import io.tocsin.collect.probe.HttpProbeKind;
 import io.tocsin.collect.probe.ProbeSettings;
@@ -12,8 +11,9 @@ import io.tocsin.connect.GetRequest;
 import io.tocsin.connect.HttpTarget;
 import io.tocsin.connect.UnreadHeadersException;
 import io.tocsin.model.Dependency;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
+import io.tocsin.platform.process.ProductVersion;
+import io.tocsin.platform.secret.Secret;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;

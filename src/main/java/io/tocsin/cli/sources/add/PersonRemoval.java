@@ -5,11 +5,11 @@ import io.tocsin.cli.sources.add.FirstPages.Delay;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.routes.RouteRow;
 import io.tocsin.model.Text;
-import io.tocsin.model.WayKind;
 import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.platform.settings.KindKeys;
+import io.tocsin.recipients.ContactMethodKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -184,7 +184,7 @@ public final class PersonRemoval {
         FirstPages pages = new FirstPages(rules, before, after);
         for (Delay delay : pages.delays()) {
             if (!delay.ofPeople() && (delay.is() == null || delay.is().after().compareTo(LONGEST_WAIT) > 0)) {
-                String kept = WayKind.isWay(delay.was().receiver())
+                String kept = ContactMethodKind.isWay(delay.was().receiver())
                         ? "a receiver"
                         : delay.was().receiver();
                 throw Exit.negative(List.of(

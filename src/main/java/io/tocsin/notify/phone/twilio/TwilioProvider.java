@@ -4,10 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Event;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
-import io.tocsin.model.Tokens;
-import io.tocsin.model.WayKind;
 import io.tocsin.notify.Callback;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Endpoint;
@@ -15,6 +12,9 @@ import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.phone.PhoneProvider;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.secret.Secret;
+import io.tocsin.platform.secret.Tokens;
+import io.tocsin.recipients.ContactMethodKind;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -66,7 +66,7 @@ final class TwilioProvider implements PhoneProvider {
     /** The first sentence is part of the request, so that it is heard even if Twilio cannot reach Tocsin. */
     @Override
     public Future<Report> call(String number, String text, String token) {
-        Map<String, String> form = addressed(WayKind.CALL, number, token);
+        Map<String, String> form = addressed(ContactMethodKind.CALL, number, token);
         // the next turn asks for a key, so this one hardly waits for it
         form.put("Twiml", "<Response>" + turn(text, token, Duration.ofSeconds(1)) + "</Response>");
         form.put("Timeout", "45");
@@ -79,7 +79,7 @@ final class TwilioProvider implements PhoneProvider {
 
     @Override
     public Future<Report> sms(String number, String text, String token, boolean confirmed) {
-        Map<String, String> form = addressed(WayKind.SMS, number, token);
+        Map<String, String> form = addressed(ContactMethodKind.SMS, number, token);
         form.put("Body", text);
         if (settings.messagingServiceSid() != null) {
             form.put("MessagingServiceSid", settings.messagingServiceSid());
@@ -91,10 +91,10 @@ final class TwilioProvider implements PhoneProvider {
         return request("POST", "Messages.json", form, TwilioReports::ofSms);
     }
 
-    private Map<String, String> addressed(WayKind way, String number, String token) {
+    private Map<String, String> addressed(ContactMethodKind way, String number, String token) {
         Map<String, String> form = new LinkedHashMap<>();
         form.put("To", number);
-        String sender = way == WayKind.CALL ? settings.from() : settings.smsSender();
+        String sender = way == ContactMethodKind.CALL ? settings.from() : settings.smsSender();
         if (sender != null) {
             form.put("From", sender);
         }
@@ -105,15 +105,15 @@ final class TwilioProvider implements PhoneProvider {
     }
 
     @Override
-    public Future<Report> report(WayKind way, String reference) {
+    public Future<Report> report(ContactMethodKind way, String reference) {
         return request("GET", resource(way) + "/" + encode(reference) + ".json", Map.of(), reader(way));
     }
 
     /** Not filtered by time: a call that is still queued has no start time. */
     @Override
-    public Future<List<Report>> latest(WayKind way, String number) {
+    public Future<List<Report>> latest(ContactMethodKind way, String number) {
         String path = resource(way) + ".json?" + WebhookClient.form(addressed(way, number, null)) + "&PageSize=10";
-        String service = way == WayKind.CALL ? null : settings.messagingServiceSid();
+        String service = way == ContactMethodKind.CALL ? null : settings.messagingServiceSid();
         return request("GET", path, Map.of(), page -> {
             JsonArray found = page.getJsonArray(resource(way).toLowerCase(Locale.ROOT));
             return found.stream()
@@ -131,12 +131,12 @@ final class TwilioProvider implements PhoneProvider {
                 "POST", "Calls/" + encode(reference) + ".json", Map.of("Status", "canceled"), TwilioReports::ofCall);
     }
 
-    private static String resource(WayKind way) {
-        return way == WayKind.CALL ? "Calls" : "Messages";
+    private static String resource(ContactMethodKind way) {
+        return way == ContactMethodKind.CALL ? "Calls" : "Messages";
     }
 
-    private static Function<JsonObject, Report> reader(WayKind way) {
-        return way == WayKind.CALL ? TwilioReports::ofCall : TwilioReports::ofSms;
+    private static Function<JsonObject, Report> reader(ContactMethodKind way) {
+        return way == ContactMethodKind.CALL ? TwilioReports::ofCall : TwilioReports::ofSms;
     }
 
     @Override

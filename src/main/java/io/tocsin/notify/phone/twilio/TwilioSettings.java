@@ -1,9 +1,9 @@
 package io.tocsin.notify.phone.twilio;
 
-import io.tocsin.model.Secret;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.phone.PhoneProvider;
 import io.tocsin.notify.phone.PhoneSettings;
+import io.tocsin.platform.secret.Secret;
 
 /**
  * An account at Twilio.

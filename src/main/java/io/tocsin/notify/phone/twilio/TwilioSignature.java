@@ -3,9 +3,9 @@ package io.tocsin.notify.phone.twilio;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.model.Secret;
 import io.tocsin.notify.Callback;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.secret.Secret;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.security.GeneralSecurityException;

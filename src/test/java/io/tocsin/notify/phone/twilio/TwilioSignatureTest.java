@@ -3,8 +3,8 @@ package io.tocsin.notify.phone.twilio;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tocsin.model.Secret;
 import io.tocsin.notify.Callback;
+import io.tocsin.platform.secret.Secret;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import org.junit.jupiter.api.Test;
