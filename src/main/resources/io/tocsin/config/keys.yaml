@@ -275,7 +275,7 @@ configuration:
          addresses, networks, each with :port if it is for one port; or "*"'}
 
   report:
-    about: The weekly report, which says who was woken and which alert to fix first; see ./tocsin help guides/weekly-report.
+    about: The weekly report, which says who was woken and which alert to fix first; see ./tocsin help guides/history.
     skippable: true
     reload: true
     keys:

@@ -227,7 +227,7 @@ public final class SurpriseCheck {
                             pattern -> add(
                                     pattern.at(),
                                     "with TimeOfDay, a critical alert can count as back to normal when the hours end",
-                                    "to page only at certain hours, write routing rows with hours instead; see ./tocsin help guides/page-by-day"));
+                                    "to page only at certain hours, write routing rows with hours instead; see ./tocsin help guides/route-to-a-team#page-only-by-day"));
         }
     }
 

@@ -25,7 +25,7 @@ kinds:
       receiver_name: {example: team/db, otherwise: its name, about: "with groups: the field receiver of messages"}
       ack_topic:
         {secret: true, about: "with preset ntfy: a second topic with a random name, through which the button Acknowledge reaches
-         Tocsin; see ./tocsin help reference/ntfy"}
+         Tocsin; see ./tocsin help guides/phone#acknowledge-through-ntfy"}
       phone_url:
         {type: receiver_url, example: "https://ntfy.example.org", otherwise: the server of url, about: "with ack_topic: where phones
          reach the ntfy server"}
