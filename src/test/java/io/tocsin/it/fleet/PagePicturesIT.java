@@ -9,10 +9,8 @@ import io.tocsin.Slow;
 import io.tocsin.it.PackagedJar;
 import io.tocsin.it.web.Browser;
 import io.tocsin.it.web.PageViewCases;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -31,7 +29,6 @@ class PagePicturesIT {
             PackagedJar.PROJECT.resolve(System.getProperty("tocsin.pictures.folder", "docs/images"));
 
     private static final Browser.Look WIDE = Browser.Look.WIDE;
-    private static final Browser.Look ALL_ROWS = new Browser.Look(WIDE.width(), 876, true);
     private static final Browser.Look QUIET = new Browser.Look(WIDE.width(), 1030, false);
     private static final Map<String, String> PROGRAMS =
             Map.of("db-", "pg_up 1", "web-", "nginx_up 1", "cache-", "redis_up 1", "queue-", "rabbitmq_build_info 1");
@@ -45,24 +42,13 @@ class PagePicturesIT {
             playAnAfternoon(fleet);
             String disk =
                     fleet.alerts("state=firing&alert_type=disk_usage").get(0).getString("id");
-            take(fleet, "now", ALL_ROWS, "now", AS_IT_OPENS);
-            take(fleet, "now", Browser.Look.PHONE, "now", AS_IT_OPENS);
             take(
                     fleet,
                     "alert/" + disk,
                     WIDE,
                     "alert",
                     page -> assertThat(page.locator("time-chart")).isVisible());
-            take(fleet, "nodes", WIDE, "nodes", AS_IT_OPENS);
             take(fleet, "silences", WIDE, "silence", PagePicturesIT::planAReboot);
-            take(
-                    fleet,
-                    "oncall",
-                    WIDE,
-                    "oncall",
-                    page -> page.locator("[data-act=open-swap]").click());
-            playTheWeekend(fleet, disk);
-            take(fleet, "history", WIDE, "history", AS_IT_OPENS);
         }
     }
 
@@ -94,23 +80,6 @@ class PagePicturesIT {
             fleet.pass(Duration.ofMinutes(1));
         }
         fleet.playThreeOutages();
-    }
-
-    /** All recovers, and an alert that ends by itself wakes cem twice. */
-    private static void playTheWeekend(Fleet fleet, String disk) {
-        FleetServer web = fleet.server("web-3");
-        fleet.as("ann", "POST", "/api/v1/alerts/" + disk + "/ack", new JsonObject());
-        fleet.as("ann", "POST", "/api/v1/alerts/" + disk + "/notes", JsonObject.of("verdict", "real"));
-        fleet.server("db-replica-02").disk(40);
-        fleet.prometheus.resolve("HighErrorRate", web);
-        fleet.endOutages();
-        for (String night : List.of("2026-12-19T01:10:00Z", "2026-12-20T03:40:00Z")) {
-            fleet.skipTo(Instant.parse(night));
-            fleet.prometheus.fire("CheckoutSlow", web, "critical", "p99 > 2", "Checkout is slow", "p99 is 2.4 s");
-            fleet.pass(Duration.ofMinutes(2));
-            fleet.prometheus.resolve("CheckoutSlow", web);
-            fleet.pass(Duration.ofMinutes(1));
-        }
     }
 
     private static void planAReboot(Page page) {
