@@ -111,6 +111,7 @@ class ArchitectureTest {
             "monitor.escalation",
             "monitor.evidence",
             "monitor.plan",
+            "monitor.paging",
             "monitor.earlier",
             "monitor.alert");
 
@@ -248,6 +249,7 @@ class ArchitectureTest {
             monitor.earlier  | model monitor.alert tracking display   |                                         | old alerts are converted by pure functions
             monitor.outage   | model evaluate.. silence monitor.alert monitor.registry monitor.coverage tracking sources labels |                        | outages are found from alerts, which only rules and lifecycle change
             monitor.plan     | model oncall store.outbox tracking sources display recipients |                                         | who is told of a change is decided without SQL, threads and clock
+            monitor.paging   | model evaluate.routes                  |                                         | how many messages it takes is decided without SQL, threads and clock
             monitor.simulate | model bus platform.json evaluate.. oncall silence monitor monitor.registry monitor.teams monitor.notifications store store.outbox tracking sources labels platform.time | io.vertx.core.json           | runs monitors off line: no clock, no bus, no disk
             collect..        | model bus platform.. serve connect membership store store.kept sources display labels | io.vertx.. io.micrometer.. io.netty.. com.. oshi.. javax.. org.htmlunit.cyberneko.. org.xml.sax.. | a source knows neither rules nor receivers
             """)

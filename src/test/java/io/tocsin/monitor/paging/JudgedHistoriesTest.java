@@ -1,0 +1,62 @@
+package io.tocsin.monitor.paging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tocsin.Slow;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Plays histories to the pager alone, without rules, and holds each against the {@link Judges}. */
+class JudgedHistoriesTest {
+    @Test
+    void everyHistoryOfTwoEventsKeepsThePromises() {
+        assertAllPass(History.all(2), 143);
+    }
+
+    @Slow
+    @Test
+    void everyHistoryOfFourEventsKeepsThePromises() {
+        assertAllPass(History.all(4), 17_303);
+    }
+
+    @Test
+    void generatedHistoriesKeepThePromises() {
+        assertAllPass(LongStream.range(0, 100).mapToObj(History::generated), 100);
+    }
+
+    /**
+     * The judges object to two. In 1126, an edit routes a cause to somebody whose page of two minutes ago has it as its title, so it gets only
+     * a quiet message. In 1593, a consequence has come back worse under an acknowledged cause, and stays covered for its minute to recover.
+     */
+    @Slow
+    @Test
+    void furtherGeneratedHistoriesBreakNoFurtherPromise() {
+        assertThat(LongStream.range(100, 2000)
+                        .boxed()
+                        .flatMap(seed ->
+                                Judges.violations(Play.of(History.generated(seed), Mutant.NONE)).keySet().stream()
+                                        .map(promise -> seed + " " + promise)))
+                .containsExactly("1126 NOTHING_IS_LATE", "1593 RESPONSE_COVERS_WHAT_WAS_SHOWN");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    void judgesCatchAPagerThat(Mutant mutant) {
+        assertThat(Stream.of(2, 3)
+                        .flatMap(History::all)
+                        .anyMatch(history ->
+                                Judges.violations(Play.of(history, mutant)).containsKey(mutant.breaks)))
+                .as("a history that breaks %s", mutant.breaks)
+                .isTrue();
+    }
+
+    private static void assertAllPass(Stream<History> histories, int count) {
+        assertThat(histories.toList())
+                .hasSize(count)
+                .allSatisfy(history -> assertThat(Judges.violations(Play.of(history, Mutant.NONE)))
+                        .isEmpty());
+    }
+}
