@@ -12,9 +12,14 @@ import java.util.stream.Stream;
 
 /** The JVM flags that the script {@code tocsin} sets, for tests whose result depends on them. */
 public final class LauncherFlags {
-    private static final Pattern FLAG = Pattern.compile("-X[\\w:+=-]+");
+    private static final Pattern FLAG = Pattern.compile("(-X|--sun-)[\\w:+=-]+");
 
     private LauncherFlags() {}
+
+    /** Those that every command gets. */
+    public static List<String> common() {
+        return find("(?m)^flags=\"\\$flags (.*)");
+    }
 
     /** Those of a command that has its own, such as {@code replay}. */
     public static List<String> of(String command) {

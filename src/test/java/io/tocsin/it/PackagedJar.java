@@ -1,5 +1,6 @@
 package io.tocsin.it;
 
+import io.tocsin.LauncherFlags;
 import io.tocsin.evaluate.engine.RulesForJar;
 import java.io.File;
 import java.io.IOException;
@@ -64,6 +65,7 @@ public final class PackagedJar {
     static List<String> command(Path jar, List<String> flags, List<String> words) {
         List<String> command = new ArrayList<>();
         command.add(JAVA);
+        command.addAll(LauncherFlags.common());
         // tests with the same rules compile them only once
         command.add("-Dtocsin.compiled=" + COMPILED);
         command.addAll(flags);

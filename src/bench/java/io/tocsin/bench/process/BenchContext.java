@@ -188,6 +188,7 @@ public final class BenchContext {
                 "-XX:MaxInlineLevel=6",
                 "-XX:InlineSmallCode=800",
                 "-XX:+ExitOnOutOfMemoryError",
+                "--sun-misc-unsafe-memory-access=allow",
                 "-Xshare:auto");
 
         /** The further flags of a version's launcher, one a line. Earlier versions have no such file. */

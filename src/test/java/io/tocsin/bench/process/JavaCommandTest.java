@@ -15,7 +15,10 @@ class JavaCommandTest {
 
     @Test
     void thisVersionRunsWithTheFlagsOfTheLauncher() throws IOException {
-        assertThat(command(null)).containsAll(LauncherFlags.ofRun("serial")).doesNotContain("-XX:+UseG1GC");
+        assertThat(command(null))
+                .containsAll(LauncherFlags.common())
+                .containsAll(LauncherFlags.ofRun("serial"))
+                .doesNotContain("-XX:+UseG1GC");
     }
 
     @Test
