@@ -7,6 +7,9 @@ public final class SeriesLimit {
     /** Urgent series may exceed the limit by one in so many. */
     private static final int RESERVE_PARTS = 20;
 
+    /** What a place counts as when the room is divided into shares, so that no name takes all places either. */
+    private static final int PLACE_BYTES = 1000;
+
     private final SeriesLimit parent;
     private final int max;
     private final HeapBudget budget;
@@ -63,6 +66,16 @@ public final class SeriesLimit {
         return parent != null && !released
                 ? parent.left(urgent)
                 : (long) max - held + (urgent ? max / RESERVE_PARTS : 0);
+    }
+
+    /** The places that are left, counted as bytes. */
+    long leftAsBytes(boolean urgent) {
+        return left(urgent) * PLACE_BYTES;
+    }
+
+    /** Whether it is the places and not the budget that limit the shares at present. */
+    public boolean isShorterOfPlaces() {
+        return leftAsBytes(false) < budget.free(false);
     }
 
     /** How many places are taken. */

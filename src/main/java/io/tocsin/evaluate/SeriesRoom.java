@@ -20,9 +20,6 @@ import java.util.Objects;
  * of their own, with the reserve, so no flood of other readings keeps them out, not even one of the same name and sender.
  */
 final class SeriesRoom {
-    /** What a place of the {@link SeriesLimit} counts as, so that no name takes all of those either. */
-    private static final int PLACE_BYTES = 1000;
-
     /** A name that holds less may take the last places. */
     private static final long SMALL_SHARE = 8 << 20;
 
@@ -56,7 +53,7 @@ final class SeriesRoom {
 
     private boolean begin(Reading reading, boolean anySize) {
         boolean isUrgent = isUrgent(reading);
-        long free = Math.max(SMALL_SHARE, limit.left(isUrgent) * PLACE_BYTES);
+        long free = Math.max(SMALL_SHARE, limit.leftAsBytes(isUrgent));
         return (anySize || shares(reading).admit(reading.kind(), sender(reading), HeapEstimate.of(reading), free))
                 && limit.acquire(isUrgent);
     }

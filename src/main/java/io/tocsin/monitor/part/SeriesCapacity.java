@@ -170,7 +170,7 @@ public final class SeriesCapacity {
     private String reason() {
         String ofHeap = "the heap of " + (heapBytes >> 20) + " MB";
         if (!evaluated.isReached()) {
-            return max < room() && evaluated.held() > max / 2
+            return max < room() && evaluated.isShorterOfPlaces()
                     ? "they exceed their share of the " + max + " series (telemetry.max_series)"
                     : "they exceed their share of " + ofHeap + " (-Xmx)";
         }

@@ -31,6 +31,21 @@ class SeriesCapacityTest {
         assertThat(capacity.problem(registry, Instant.EPOCH)).isEqualTo("new series are refused: " + reason);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0   | the 1000000 series (telemetry.max_series)
+            700 | the heap of 1024 MB (-Xmx)
+            """)
+    void refusedShareNamesTheLimitThatLeavesLessRoom(long megabytesHeld, String limit) {
+        SeriesCapacity capacity = new SeriesCapacity(1_000_000, 1024 << 20);
+        IntStream.range(0, 600_000).forEach(_ -> capacity.forLanes().acquire());
+        capacity.forCollectors().add(megabytesHeld << 20);
+        capacity.forCollectors().refused("m", () -> new HeapBudget.Refusal("new series", null, false));
+
+        assertThat(capacity.problem(new SimpleMeterRegistry(), Instant.EPOCH))
+                .isEqualTo("new series are refused: they exceed their share of " + limit);
+    }
+
     @Test
     void oneProblemNamesWhatIsRefusedAndWhoSendsItUntilFiveMinutesHavePassed() {
         SeriesCapacity capacity = new SeriesCapacity(1_000_000, 256 << 20);
