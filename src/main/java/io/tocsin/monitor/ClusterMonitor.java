@@ -357,14 +357,21 @@ public final class ClusterMonitor implements AutoCloseable {
 
     /** Puts other silences and maintenance windows in force, for open alerts too. */
     public void silence(SilenceIndex silences, Instant at) {
-        // a silence that was extended in time must not end because this monitor hears of that only after its former end
-        SilenceIndex bridged = suppressions().silences().prolongedBy(silences, at);
-        if (bridged != suppressions().silences()) {
-            suppressions().useSilences(bridged, now);
-        }
+        prolongSilences(silences, at);
         advance(at);
         parts.suppressor.useSilences(silences, TransitionCause.COMMAND, now);
         settleLoop.settle(TransitionCause.COMMAND, now);
+    }
+
+    /**
+     * Takes from later silences those that were extended in time, and runs no deadline. They must not end because this monitor hears of
+     * that only after their former end.
+     */
+    public void prolongSilences(SilenceIndex later, Instant at) {
+        SilenceIndex bridged = suppressions().silences().prolongedBy(later, at);
+        if (bridged != suppressions().silences()) {
+            suppressions().useSilences(bridged, now);
+        }
     }
 
     /** The receivers behind the names that rules use. */

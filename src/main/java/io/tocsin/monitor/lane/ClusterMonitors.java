@@ -167,6 +167,10 @@ final class ClusterMonitors {
             tracked = worker.tracker().begin(cluster, rules);
             ClusterMonitor monitor = byCluster.get(cluster);
             worker.tracker().setSession(monitor.session());
+            if (silencesChanged(monitor)) {
+                // the first work may be the end of a pause, which runs the overdue deadlines
+                monitor.prolongSilences(silences.get(), clock.now());
+            }
             first.accept(monitor);
             applyRules(monitor);
             if (silencesChanged(monitor)) {
