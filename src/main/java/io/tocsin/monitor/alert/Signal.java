@@ -101,7 +101,7 @@ public sealed interface Signal {
     /**
      * A user gives an acknowledgement another duration. It stays that of the person who gave it.
      *
-     * @param message replaces its note, unless it is empty
+     * @param message replaces the note of the user's own acknowledgement, unless it is empty
      * @param lasts from now on; null for no limit
      */
     record ChangeAck(String by, String message, Duration lasts) implements Signal {
@@ -115,7 +115,7 @@ public sealed interface Signal {
 
         /** The acknowledgement after the change; the same one if this only repeats the request that gave it. */
         public Ack applyTo(Ack ack, Instant now) {
-            String note = message.isEmpty() ? ack.message() : message;
+            String note = message.isEmpty() || !by.equals(ack.by()) ? ack.message() : message;
             boolean isRetry = lasts != null
                     && by.equals(ack.by())
                     && ack.at().plus(lasts).equals(ack.expiresAt())

@@ -109,6 +109,25 @@ class NotesTest {
     }
 
     @Test
+    void whoExtendsTheAcknowledgementOfAColleagueWritesANoteOfTheirOwn() {
+        String id = alert("extended", "unhealthy", "firing");
+        as("ann", "ack", id, "-m", "the cable");
+
+        assertThat(as("bob", "ack", id, "--for", "2h", "-m", "a spare is ordered")
+                        .code())
+                .isZero();
+
+        JsonObject alert = admin().alert(id);
+        assertThat(alert.getString("acknowledged_by")).isEqualTo("ann");
+        assertThat(alert.getString("ack_message")).isEqualTo("the cable");
+        assertThat(alert.getString("ack_expires_at")).isNotNull();
+        assertThat(as("eve", "note", id).out()).contains("bob", "a spare is ordered");
+
+        as("ann", "ack", id, "--for", "3h", "-m", "the switch");
+        assertThat(admin().alert(id).getString("ack_message")).isEqualTo("the switch");
+    }
+
+    @Test
     void viewerWritesNoNoteAndOnlyAuthorOrAdminDeletesOne() {
         String alert = alert("n2", "unhealthy", "firing");
         assertThat(as("eve", "note", alert, "--real").err()).contains("needs the role responder");
