@@ -82,6 +82,16 @@ class TokenExpiryTest {
     }
 
     @Test
+    void warningOutlastsTheExpiryUntilANightlyJobWouldHaveUsedTheToken() throws Exception {
+        create("nightly", "ingest", 90, Duration.ofHours(-25));
+        api.start(accounts.http());
+        api.passUntil(() -> open.equals(Map.of("token nightly", false)));
+
+        api.clock.advance(Duration.ofHours(1));
+        api.passUntil(open::isEmpty);
+    }
+
+    @Test
     void wrongTokenThatIsTriedAgainWarnsUnlessItHasExpiredOrCameThroughAnUnknownProxy() throws Exception {
         String expired = create("old", "ingest", 90, Duration.ofHours(-25));
         List<String> problems = new CopyOnWriteArrayList<>();
@@ -111,7 +121,7 @@ class TokenExpiryTest {
     void onlyTheRightSecretOfAnExpiredTokenIsReportedAndOnlyItsFirstDayIsCritical() throws Exception {
         String recent = create("recent", "ingest", 90, Duration.ofHours(-23));
         String old = create("old", "ingest", 90, Duration.ofHours(-25));
-        String mistyped = create("unused", "ingest", 90, Duration.ofHours(-1)) + "x";
+        String mistyped = create("unused", "ingest", 90, Duration.ofHours(-27)) + "x";
         api.start(accounts.http());
         for (String secret : List.of(mistyped, TestAccounts.token("unknown"), recent, recent, old)) {
             sendInVain(secret);

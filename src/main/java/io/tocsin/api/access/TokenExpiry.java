@@ -61,7 +61,8 @@ final class TokenExpiry {
                                 "a sender still uses it, so its alerts and readings are refused. It expired at "
                                         + token.expires() + remedy(token),
                                 now.isBefore(token.expires().plus(CRITICAL_FOR))));
-            } else if (!token.expired(now) && token.expired(now.plus(warning(token)))) {
+            } else if (!token.expired(now.minus(IN_USE_FOR)) && token.expired(now.plus(warning(token)))) {
+                // the expiry mends nothing, so the warning stays until a nightly job would have used the token
                 found.put(
                         "token " + token.name(),
                         new Problem(
