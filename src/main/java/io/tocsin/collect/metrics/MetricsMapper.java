@@ -197,7 +197,15 @@ public final class MetricsMapper {
                 own ? counter ? texts.shared(CounterRate.nameOf(name)) : rule.name() : null,
                 counter,
                 members.isEmpty() ? null : members.toArray(GroupMember[]::new),
-                whole ? new WholeHistogram(new DistributionReadings(origin, rule, true)) : null);
+                whole ? wholeHistogram(known.names(), name, origin) : null);
+    }
+
+    private static WholeHistogram wholeHistogram(MetricNames names, String name, Origin origin) {
+        boolean countIsGauge = names.isGaugePart(name + COUNT);
+        return new WholeHistogram(
+                new DistributionReadings(origin, names.of(name), !countIsGauge),
+                countIsGauge,
+                names.isGaugePart(name + SUM));
     }
 
     /**

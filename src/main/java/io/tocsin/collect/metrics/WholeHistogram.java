@@ -9,6 +9,8 @@ import java.util.stream.IntStream;
 /** A histogram whose buckets arrive together. Thread-safe. */
 final class WholeHistogram implements ReadingSource {
     private final DistributionReadings readings;
+    private final boolean countIsGauge;
+    private final boolean sumIsGauge;
 
     /** The newest sample, and the one before it. */
     private Sample last = new Sample(new long[0], 0, 0);
@@ -21,8 +23,11 @@ final class WholeHistogram implements ReadingSource {
     /** @param counts for each bound the number of observations up to it, and then of all; empty if there is no sample */
     private record Sample(long[] counts, double sum, long at) {}
 
-    WholeHistogram(DistributionReadings readings) {
+    /** A count or sum that a mapping lists under {@code gauges} becomes a reading as it is. */
+    WholeHistogram(DistributionReadings readings, boolean countIsGauge, boolean sumIsGauge) {
         this.readings = readings;
+        this.countIsGauge = countIsGauge;
+        this.sumIsGauge = sumIsGauge;
     }
 
     synchronized void appeared() {
@@ -41,6 +46,12 @@ final class WholeHistogram implements ReadingSource {
             last = new Sample(counts.clone(), sum, at);
         }
         int all = bounds.length;
+        if (countIsGauge) {
+            readings.plain("_count", counts[all], at, batch);
+        }
+        if (sumIsGauge && Double.isFinite(sum)) {
+            readings.plain("_sum", sum, at, batch);
+        }
         boolean known = before.counts.length == counts.length;
         boolean restarted = known && counts[all] < before.counts[all];
         if (!delta && !known) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -37,9 +38,11 @@ class KeptBucketsTest {
     Path folder;
 
     private MetricsMapper mapper(String... buckets) throws Exception {
-        Files.writeString(
-                Files.createDirectories(folder.resolve("exporters")).resolve("api.yaml"),
-                "buckets:\n- " + String.join("\n- ", buckets));
+        return mapperOf("buckets:\n- " + String.join("\n- ", buckets));
+    }
+
+    private MetricsMapper mapperOf(String mapping) throws Exception {
+        Files.writeString(Files.createDirectories(folder.resolve("exporters")).resolve("api.yaml"), mapping);
         Path config = Files.writeString(folder.resolve("tocsin.yaml"), "{}");
         MetricsMapper mapper = MetricsFixtures.metricsMapper(MappingSettings.DEFAULT);
         mapper.replaceExporters(ConfigLoader.load(config, Map.of(), Map.of(), new Overrides(null, null))
@@ -76,6 +79,22 @@ class KeptBucketsTest {
                 mapper,
                 delta ? DELTAS : SAMPLES,
                 (batch, counts) -> batch.addHistogram(whole, new double[] {0.1, 0.5, 1}, counts, Double.NaN, 0, delta));
+    }
+
+    @Test
+    void countAndSumOfAWholeHistogramAreGaugesIfTheMappingListsThem() throws Exception {
+        MetricsMapper mapper = mapperOf("gauges: [rpc_seconds_count, rpc_seconds_sum]");
+        MetricSeries whole = mapper.series("rpc_seconds", MetricType.WHOLE_HISTOGRAM, Map.of("node", "n1"));
+        double[] bounds = {0.1, 0.5, 1};
+        mapper.batch(START, Duration.ofMinutes(1)).addHistogram(whole, bounds, SAMPLES[0], 5, 0, false);
+        SampleBatch batch = mapper.batch(START.plusSeconds(10), Duration.ofMinutes(1));
+        batch.addHistogram(whole, bounds, SAMPLES[1], 30, 0, false);
+
+        assertThat(batch.telemetry())
+                .hasAtLeastOneElementOfType(LatencyMetric.class)
+                .filteredOn(Metric.class::isInstance)
+                .extracting(one -> ((Metric) one).name() + " " + ((Metric) one).value())
+                .containsExactly("rpc_seconds_count 140.0", "rpc_seconds_sum 30.0");
     }
 
     private static void assertReadings(MetricsMapper mapper, long[][] samples, BiConsumer<SampleBatch, long[]> add) {
