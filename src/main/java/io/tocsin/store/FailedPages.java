@@ -1,11 +1,16 @@
 package io.tocsin.store;
 
+import io.tocsin.model.Alert;
 import io.tocsin.model.Limit;
+import io.tocsin.store.outbox.DeliveryPriority;
+import io.tocsin.tracking.Notification;
 import io.tocsin.tracking.Notification.Attempt;
+import io.tocsin.tracking.NotificationState;
 import io.tocsin.tracking.json.StoredAlertJson;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +21,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
-/** Answers {@link Outbox#failedPage} from stored rows alone, so that every member gives the same answer, also after a restart. */
+/**
+ * Answers {@link Outbox#failedPage} from stored rows, so that every member gives the same answer, also after a restart. While the store is
+ * unavailable, it judges what this member has tried to send since.
+ */
 final class FailedPages {
     @Limit("undelivered critical alerts that the watchdog looks at, the oldest first")
     private static final int MOST_ALERTS = 1000;
@@ -89,6 +97,28 @@ final class FailedPages {
                     && ReadPool.list(handle, ALERT, rows::alert, alert.alertId).stream()
                             .anyMatch(one -> !one.escalationPaused())) {
                 return Optional.of(new Outbox.FailedPage(alert.alertId, receivers));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The same among the alerts that have turned critical during an outage of the store. */
+    static Optional<Outbox.FailedPage> firstUnstored(Overlay overlay, Instant since, Set<String> logs) {
+        for (Alert alert : overlay.turnedCritical(MOST_ALERTS)) {
+            List<Unsent> unsent = new ArrayList<>();
+            boolean taken = false;
+            for (Notification n : overlay.notifications(alert.id(), List.of())) {
+                boolean isPage = DeliveryPriority.of(n) == 0;
+                taken |= isPage && n.state() == NotificationState.SENT && !logs.contains(n.receiver());
+                if (n.state() == NotificationState.PENDING || n.state() == NotificationState.FAILED) {
+                    Instant due =
+                            n.attempts().isEmpty() && n.nextAttemptAt() != null ? n.nextAttemptAt() : n.createdAt();
+                    unsent.add(new Unsent(n.receiver(), isPage, n.attempts(), due));
+                }
+            }
+            List<String> receivers = taken ? List.of() : failing(unsent, Map.of(), since);
+            if (!receivers.isEmpty()) {
+                return Optional.of(new Outbox.FailedPage(alert.id(), receivers));
             }
         }
         return Optional.empty();

@@ -172,7 +172,8 @@ public interface Outbox {
     /**
      * The oldest critical alert that fires unanswered and unsuppressed, that no receiver has taken as critical, and whose attempts fail;
      * empty if there is none. A notification that only waits has not failed, and failures before the last delivery of any message to
-     * one of the failing receivers do not count. Needs no lease. The stage fails if the store cannot be read or is in degraded mode.
+     * one of the failing receivers do not count. Needs no lease. The stage fails if the store cannot be read, and in degraded mode unless
+     * an alert has turned critical and failed meanwhile.
      *
      * @param since the attempts must have been failing at this instant already
      * @param logs the receivers that reach nobody by taking an alert

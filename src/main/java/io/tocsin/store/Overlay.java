@@ -2,6 +2,8 @@ package io.tocsin.store;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Severity;
+import io.tocsin.tracking.ChangeKind;
 import io.tocsin.tracking.Notification;
 import io.tocsin.tracking.StoredAlert;
 import io.tocsin.tracking.Transition;
@@ -88,6 +90,19 @@ final class Overlay {
         }
         String named = String.join(", ", sent.subList(0, Math.min(MOST_NAMED, sent.size())));
         return sent.size() <= MOST_NAMED ? named : named + " and " + (sent.size() - MOST_NAMED) + " more";
+    }
+
+    /** The oldest of the alerts that have fired or risen since degraded mode began, and are critical, unanswered and unsuppressed. */
+    List<Alert> turnedCritical(int most) {
+        return alerts.values().stream()
+                .filter(one -> one.transitions.stream()
+                        .anyMatch(change -> change.kind() == ChangeKind.FIRED || change.kind() == ChangeKind.RAISED))
+                .map(one -> one.life.alert())
+                .filter(alert -> alert.state() == AlertState.FIRING && alert.severity() == Severity.CRITICAL)
+                .filter(alert -> alert.suppression() == null && !alert.escalationPaused())
+                .sorted(Comparator.comparing(Alert::since).thenComparing(Alert::id))
+                .limit(most)
+                .toList();
     }
 
     /** Whether the stored state of an alert is out of date. */

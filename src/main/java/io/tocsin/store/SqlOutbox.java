@@ -416,7 +416,11 @@ final class SqlOutbox implements Outbox {
     @Override
     public CompletionStage<Optional<FailedPage>> failedPage(Instant since, Set<String> logs) {
         if (degradedMode.servesFromMemory()) {
-            return CompletableFuture.failedStage(new StoreException("the latest attempts are not stored", null));
+            Optional<FailedPage> unstored = degradedMode.overlaid(
+                    overlay -> FailedPages.firstUnstored(overlay, since, logs).orElse(null));
+            return unstored.isPresent()
+                    ? CompletableFuture.completedStage(unstored)
+                    : CompletableFuture.failedStage(new StoreException("the latest attempts are not stored", null));
         }
         return reader.readAsync("reading which pages have failed", h -> failedPages.first(h, since, logs));
     }

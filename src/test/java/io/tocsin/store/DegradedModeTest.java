@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.Slow;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Severity;
 import io.tocsin.tracking.ChangeKind;
 import io.tocsin.tracking.Notification;
 import io.tocsin.tracking.NotificationState;
@@ -206,6 +207,25 @@ class DegradedModeTest {
                 .hasSize(2);
         assertThat(registry.get("tocsin_store_degraded_sent").counter().count()).isEqualTo(2);
         assertThat(published).hasSize(2);
+    }
+
+    @Test
+    void pageThatFailsDuringTheOutageIsFoundUntilAReceiverTakesIt() throws Exception {
+        lock();
+        StoredAlert firing = SampleTransactions.withSeverity(n1(2, AlertState.FIRING), Severity.CRITICAL);
+        commit(firing, ChangeKind.FIRED, true, "log", "pagerduty", "slack");
+        outageOf(6);
+        await().until(() -> published.size() == 1);
+        send(due("log").get(0));
+        var refused = new Notification.Attempt(at(6), 7, "retry", "500");
+        done(store.outbox().record(due("pagerduty").get(0), refused, NotificationState.PENDING, null, at(9)));
+
+        assertThat(store.outbox().failedPage(at(5), Set.of("log"))).isCompletedExceptionally();
+        assertThat(done(store.outbox().failedPage(at(6), Set.of("log"))))
+                .contains(new Outbox.FailedPage(firing.alert().id(), List.of("pagerduty")));
+        send(due("slack").get(0));
+        assertThat(store.outbox().failedPage(at(6), Set.of("log"))).isCompletedExceptionally();
+        endOutage();
     }
 
     @Test
