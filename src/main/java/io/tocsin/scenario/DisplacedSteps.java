@@ -2,6 +2,7 @@ package io.tocsin.scenario;
 
 import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.parse.FactTypes;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.routes.FallbackWarning;
@@ -9,8 +10,12 @@ import io.tocsin.evaluate.stuck.WorkTracker;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Escalation;
 import io.tocsin.model.Finding;
+import io.tocsin.model.Reading;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Text;
+import io.tocsin.model.Total;
+import io.tocsin.model.Trend;
+import io.tocsin.model.Window;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.oncall.Recipients;
@@ -25,6 +30,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Plays an alert for each escalation rule of a site, and warns of the names that it reaches late or never, because another rule comes first. All
@@ -37,6 +45,10 @@ public final class DisplacedSteps {
 
     private static final Duration FOLLOWED_FOR = Duration.ofDays(1);
     private static final int MOST_LEVELS = 40;
+
+    private static final Pattern FACT = Pattern.compile("\\b([A-Z]\\w++)\\s*+\\(");
+    private static final String REMEDY =
+            "conclude Escalation.step($a).to(\"NAME\").after(\"10m\"), which keeps its own time, and leave out any condition on level";
 
     private final RuleSet rules;
     private final ClusterSimulator simulator;
@@ -71,15 +83,21 @@ public final class DisplacedSteps {
     public static List<RuleProblem> warnings(RuleSet rules, CaseThreads threads) {
         Map<String, RuleProblem> byPlace = new TreeMap<>();
         Set<List<Object>> played = new HashSet<>();
+        Set<String> tried = ConcurrentHashMap.newKeySet();
         for (RuleInfo rule :
                 rules.rules().stream().filter(DisplacedSteps::mayCompete).toList()) {
             SampleAlerts samples = new SampleAlerts(rules, rule);
             try {
                 for (Finding sample : samples.findings()) {
                     if (played.add(List.of(samples.cluster(), sample))) {
-                        threads.run(tracker -> play(rules, samples.cluster(), sample, tracker))
+                        threads.run(tracker -> play(rules, samples.cluster(), sample, tried, tracker))
                                 .forEach(one -> byPlace.putIfAbsent(one.file() + ":" + one.line(), one));
                     }
+                }
+                if (!tried.contains(rule.ref().name()) && asksForReadings(rule)) {
+                    String what =
+                            "this escalation asks for a reading, so it was not tried; another rule may take its level first";
+                    byPlace.putIfAbsent(rule.ref().place(), warning(rule.ref(), what, REMEDY));
                 }
             } catch (CaseThreads.StuckException | RuntimeException fault) {
                 byPlace.put(
@@ -93,7 +111,18 @@ public final class DisplacedSteps {
         return List.copyOf(byPlace.values());
     }
 
-    private static List<RuleProblem> play(RuleSet rules, String cluster, Finding sample, WorkTracker tracker) {
+    private static boolean asksForReadings(RuleInfo rule) {
+        return FACT.matcher(rule.text())
+                .results()
+                .map(name -> FactTypes.type(name.group(1)))
+                .anyMatch(type -> type != null
+                        && Stream.of(Reading.class, Window.class, Trend.class, Total.class)
+                                .anyMatch(read -> read.isAssignableFrom(type)));
+    }
+
+    /** @param tried takes the names of the rules that have planned an escalation for the sample */
+    private static List<RuleProblem> play(
+            RuleSet rules, String cluster, Finding sample, Set<String> tried, WorkTracker tracker) {
         WorkTracker.Work work = tracker.begin("an escalation", rules);
         Set<String> receivers = new HashSet<>(rules.routedReceivers());
         rules.routes().rows().forEach(row -> receivers.addAll(row.target().names()));
@@ -104,14 +133,14 @@ public final class DisplacedSteps {
             DisplacedSteps trial = new DisplacedSteps(rules, simulator);
             simulator.monitor().openAlerts().stream()
                     .filter(alert -> alert.alertType().equals(sample.alertType()))
-                    .forEach(alert -> trial.follow(alert.id()));
+                    .forEach(alert -> trial.follow(alert.id(), tried));
             return trial.warnings(sample);
         } finally {
             tracker.end(work);
         }
     }
 
-    private void follow(String alertId) {
+    private void follow(String alertId, Set<String> tried) {
         ClusterMonitor monitor = simulator.monitor();
         Map<String, Planned> before = Map.of();
         while (monitor.registry().life(alertId) != null) {
@@ -122,6 +151,7 @@ public final class DisplacedSteps {
                     .nextEscalations(alertId, monitor.now())
                     .forEach((next, rule) -> after.putIfAbsent(
                             rule, new Planned(next.to(), alert.levelSince().plus(next.after()))));
+            tried.addAll(after.keySet());
             compare(before, after, monitor.registry().lastEscalations(alertId));
             before = after;
             Instant next = alert.nextEscalationAt();
@@ -168,13 +198,12 @@ public final class DisplacedSteps {
             }
         });
         return unreached.entrySet().stream()
-                .map(
-                        one -> warning(
-                                rules.ref(one.getKey()),
-                                "an alert of severity " + sample.severity().wire() + " loses its step to "
-                                        + Text.clean(String.join(", ", one.getValue())) + ", as "
-                                        + reasons.get(one.getKey()),
-                                "conclude Escalation.step($a).to(\"NAME\").after(\"10m\"), which keeps its own time, and leave out any condition on level"))
+                .map(one -> warning(
+                        rules.ref(one.getKey()),
+                        "an alert of severity " + sample.severity().wire() + " loses its step to "
+                                + Text.clean(String.join(", ", one.getValue())) + ", as "
+                                + reasons.get(one.getKey()),
+                        REMEDY))
                 .toList();
     }
 

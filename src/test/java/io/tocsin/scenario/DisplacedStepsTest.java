@@ -57,6 +57,10 @@ class DisplacedStepsTest {
                 "new Escalation($a.id(), 1, minutes(10), List.of(\"dba\"), \"late\")");
         write("hasty", "!stale", "Escalation.step($a).to(\"chat\").every(\"1s\")");
         write("level", "level == 0", "Escalation.step($a).to(\"dba\").after(\"10m\")");
+        write(
+                "loaded",
+                "level == 0, $n : node) Metric(name == \"load\", node == $n, value > 9",
+                "new Escalation($a.id(), 1, minutes(10), List.of(\"dba\"), \"busy\")");
         write("nameless", "!stale", "Escalation.step($a).after(\"10m\")");
         write(
                 "reminder",
@@ -70,6 +74,7 @@ class DisplacedStepsTest {
                 "dba.drl" + never + "dba, as " + LADDER + " takes the next level before this rule does",
                 "hasty.drl warning: every 1s is too often, so the step is repeated every minute",
                 "level.drl" + never + "dba, as " + LADDER + " takes the next level before this rule does",
+                "loaded.drl warning: this escalation asks for a reading, so it was not tried; another rule may take its level first",
                 "nameless.drl warning: this step notifies nobody",
                 "reminder.drl" + never + "oncall, oncall/next, manager, as this rule takes the next level before "
                         + LADDER + " does");
