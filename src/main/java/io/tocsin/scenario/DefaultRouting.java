@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  * Gives a default scenario the routing and escalation that it was written for. The default rules for these stand in for the site's,
  * except in the file that the scenario tests. Rules in the site's own files that only conclude a default fact are left out too, as they
  * adjust the defaults as an exception does. All other rules stay the site's. Thread-safe.
+ *
+ * <p>A scenario gets them only after it has failed with the site's routing, as the site may have adapted its cases. The stand-ins are
+ * compiled alone, so they must use no function or declared fact of another file.
  */
 final class DefaultRouting {
     /** Makes an alert of a {@code system_alert}, which default scenarios send as their sample. */

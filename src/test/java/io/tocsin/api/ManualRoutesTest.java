@@ -121,7 +121,8 @@ class ManualRoutesTest {
 
     @Test
     void titlesComeBeforeHeadingsAndTheseBeforeTheText() throws Exception {
-        assertThat(values(search("opsgenie"), "results", "page")).startsWith("guides/opsgenie");
+        assertThat(values(search("opsgenie"), "results", "page").subList(0, 2))
+                .containsExactlyInAnyOrder("guides/pagerduty", "guides/from-opsgenie");
         HttpResponse<Buffer> gotify = search("gotify");
         assertThat(values(gotify, "results", "page")).startsWith("guides/phone").contains("notifications");
         assertThat(values(gotify, "results", "section")).startsWith("gotify");

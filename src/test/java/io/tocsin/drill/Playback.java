@@ -24,7 +24,26 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Plays saved pages through the default mappings and rules on a simulated clock, and notes what people are notified of. */
+/**
+ * Plays saved pages through the default mappings and rules on a simulated clock, and notes what people are notified of.
+ *
+ * <p>In a file of pages, the first {@code # step:} has a whole page, and each further one has the samples that differ. A line that begins
+ * with {@code "- "} removes a series. These lines say more:
+ *
+ * <pre>
+ * # recorded:        A drill has saved the file, with these versions.
+ * # written:         The fault needs other hardware or software, so the file was written. It says where its names come from.
+ * # begins:          The simulated clock begins here, so that timestamps on the page keep their age.
+ * # members:         The file has the pages of these instances, and each sample begins with one, as in "db2:9187 pg_up 0".
+ *                    A member without samples refuses connections.
+ * # alert:, # says:  The step raises this alert, with these words in its message. The next step that does not name it resolves it.
+ * # for:             The step lasts this long, and not 20 minutes.
+ * # growing:         The counters that match grow with each scrape by as much as they have grown since the step before.
+ * # stamped:         In the first step: the samples that match have a time stamp that is 20 seconds old, as those of cAdvisor do.
+ * # hangs:           The exporter of this instance did not respond within 10 seconds. Only the incidents play that.
+ * # scrape: refused  The exporter refuses connections.
+ * </pre>
+ */
 final class Playback implements AutoCloseable {
     /** The programs that a machine has only once. */
     private static final Set<String> OF_THE_MACHINE = Set.of("linux", "systemd", "smart", "windows", "container");

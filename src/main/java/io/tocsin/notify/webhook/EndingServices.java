@@ -17,7 +17,8 @@ public final class EndingServices {
                     "Microsoft is retiring the connectors of Teams; replace this address by that of a workflow, see ./tocsin help guides/chat");
         }
         if (host.endsWith(".opsgenie.com")) {
-            return Optional.of("Atlassian shuts Opsgenie down on 5 April 2027; see ./tocsin help guides/opsgenie");
+            return Optional.of(
+                    "Atlassian shuts Opsgenie down on 5 April 2027; see ./tocsin help guides/pagerduty#opsgenie-and-jira-service-management");
         }
         return Optional.empty();
     }

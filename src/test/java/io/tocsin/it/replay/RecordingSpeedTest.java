@@ -40,7 +40,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * What recording costs the intake, and how long {@code why-not --at} takes for 30 servers, in CPU time. With
- * {@code -Dtocsin.figures=true} it has the size that docs/development/measurements.md names, and prints the figures.
+ * {@code -Dtocsin.figures=true} it has its full size, and prints the figures.
  */
 @Isolated
 @Release
