@@ -6,14 +6,17 @@ import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.FailedNode;
 import io.tocsin.model.Head;
+import io.tocsin.model.OverdueEvent;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Reading;
+import io.tocsin.model.RecentEvent;
 import io.tocsin.model.Recurrence;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeOfDay;
+import io.tocsin.model.TimedEvent;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Trend;
 import io.vertx.core.json.JsonObject;
@@ -22,12 +25,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Facts that rules matched, as they are stored and shown. Readings, sources, topologies, trends, windows and totals survive a round
+ * Facts that rules matched, as they are stored and shown. Readings, sources, topologies, trends, windows, totals and events survive a round
  * trip.
  *
  * <p>Internal: not for rules or other applications, as any version may change it.
@@ -78,6 +82,9 @@ public final class FactJson {
             // earlier releases refuse a type that they do not know, and show the text of a value
             return value(fact).put("statistics", StatisticsJson.encode(statistics));
         }
+        if (fact instanceof TimedEvent event) {
+            return value(fact).put("event", event(event));
+        }
         if (fact instanceof TimeOfDay time) {
             return of("time_of_day")
                     .put("hour", time.hour())
@@ -89,6 +96,7 @@ public final class FactJson {
                     .put("alert_type", recurrence.alertType())
                     .put("subject", recurrence.subject())
                     .put("node", recurrence.node())
+                    .put("over", recurrence.over())
                     .put("times", recurrence.times())
                     .put("first", Times.text(recurrence.first()))
                     .put("last", Times.text(recurrence.last()));
@@ -122,6 +130,29 @@ public final class FactJson {
                 .put("state", alert.state().wire())
                 .put("escalation_level", alert.level())
                 .put("revision", alert.revision());
+    }
+
+    private static JsonObject event(TimedEvent event) {
+        JsonObject json = JsonObject.of("metric", event.metric(), "over", event.over(), "node", event.node())
+                .put("subject", event.subject())
+                .put("labels", TelemetryEncoder.sorted(event.labels()))
+                .put("at", Times.text(event.at()));
+        return switch (event) {
+            case RecentEvent recent -> json.put("alert_type", recent.alertType());
+            case OverdueEvent overdue -> json.put("until", overdue.until());
+        };
+    }
+
+    private static TimedEvent event(Fields f) {
+        String metric = Objects.requireNonNullElse(f.text("metric"), "");
+        String alertType = Objects.requireNonNullElse(f.text("alert_type"), "");
+        String until = f.text("until");
+        String node = f.text("node");
+        return until == null
+                ? new RecentEvent(
+                        metric, alertType, f.text("over"), node, f.text("subject"), f.labels("labels"), f.time("at"))
+                : new OverdueEvent(
+                        metric, until, f.text("over"), node, f.text("subject"), f.labels("labels"), f.time("at"));
     }
 
     private static JsonObject trend(Trend trend) {
@@ -205,12 +236,15 @@ public final class FactJson {
                         f.name("alert_type"),
                         f.name("subject"),
                         f.name("node", null),
+                        f.name("over", Recurrence.HOUR),
                         whole(f, "times"),
                         f.time("first"),
                         f.time("last"));
             case "alert" -> JsonValues.map(map);
             case "value" ->
-                map.containsKey("statistics") ? StatisticsJson.decode(f.object("statistics")) : f.text("text");
+                map.containsKey("statistics")
+                        ? StatisticsJson.decode(f.object("statistics"))
+                        : map.containsKey("event") ? event(f.object("event")) : f.text("text");
             default -> telemetry(map);
         };
     }

@@ -11,6 +11,7 @@ import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
+import io.tocsin.model.TimedEvent;
 import io.tocsin.model.Trend;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,9 @@ public record ExceptionLookup(
         }
         if (fact instanceof Trend trend) {
             return Finding.of("", trend);
+        }
+        if (fact instanceof TimedEvent event) {
+            return Finding.of("", event);
         }
         if (fact instanceof Source source) {
             return Finding.of("", source);

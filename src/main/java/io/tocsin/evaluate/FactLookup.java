@@ -6,6 +6,7 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.Recurrence;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
+import io.tocsin.model.TimedEvent;
 import io.tocsin.model.Total;
 import io.tocsin.model.Trend;
 import io.tocsin.tracking.ActiveFinding;
@@ -173,7 +174,7 @@ public final class FactLookup {
         return counted.isEmpty() ? named : Boolean.valueOf(counted.stream().anyMatch(one -> !one.isStale()));
     }
 
-    /** Whether the facts are about series or recurring alerts, and every one of the series is fresh. */
+    /** Whether the facts are about series, events or recurring alerts, and every one of the series is fresh. */
     public boolean allFresh(List<Object> facts) {
         boolean any = false;
         for (Object fact : facts) {
@@ -181,8 +182,8 @@ public final class FactLookup {
             if (fact instanceof Statistics one ? !windows.isCurrent(one) : key != null && !fresh(key)) {
                 return false;
             }
-            // a recurrence is counted by the session itself, so it is always fresh
-            any |= key != null || fact instanceof Recurrence;
+            // the session itself keeps the time of recurrences and events, so they are always fresh
+            any |= key != null || fact instanceof Recurrence || fact instanceof TimedEvent;
         }
         return any;
     }

@@ -149,6 +149,7 @@ public final class RuleSession implements AutoCloseable {
         if (facts.forgotten(reading.key()) || facts.renamed(reading.key())) {
             return PutResult.AGAIN;
         }
+        facts.events().add(reading);
         PutResult ofPacked = reading instanceof Metric metric ? facts.series().renewPacked(metric, round) : null;
         if (ofPacked != null) {
             return ofPacked == PutResult.TAKEN ? taken(reading) : ofPacked;
@@ -264,7 +265,7 @@ public final class RuleSession implements AutoCloseable {
 
     /** Counts an alert that fired, for the rules on recurring alerts. Alerts of one key come in the order in which they fired. */
     public void countFiring(AlertKey key, String node, Instant at) {
-        facts.recurrences().add(key, node, at, now());
+        facts.events().addFiring(key, node, at);
     }
 
     /** Gives the rules the latest revision of an alert; a resolved one is removed. */

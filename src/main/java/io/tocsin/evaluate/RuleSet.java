@@ -13,6 +13,7 @@ import io.tocsin.evaluate.engine.MixedNetworks;
 import io.tocsin.evaluate.engine.RuleCompiler;
 import io.tocsin.evaluate.engine.RunningRules;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
+import io.tocsin.evaluate.parse.EventSpec;
 import io.tocsin.evaluate.parse.FactGraph;
 import io.tocsin.evaluate.parse.KeepingRules;
 import io.tocsin.evaluate.parse.KeepingText;
@@ -101,6 +102,9 @@ public final class RuleSet implements AutoCloseable {
     /** By the names of the rules that name windows or totals. */
     private final Map<String, List<WindowNeeds>> windows;
 
+    /** By the names of the rules that name events or recurrences. */
+    private final Map<String, List<EventSpec>> events;
+
     private final ReadMetrics readMetrics;
     private final List<LimitGroup> limits;
 
@@ -152,6 +156,7 @@ public final class RuleSet implements AutoCloseable {
         this.trends = Set.copyOf(files.trends());
         this.everyTrend = trends.contains("*");
         this.windows = files.windows();
+        this.events = files.events();
         this.readMetrics = ReadMetrics.of(files);
         this.limits = files.limits();
         limits.forEach(group -> group.rules().forEach(row -> groups.put(row, group)));
@@ -196,6 +201,8 @@ public final class RuleSet implements AutoCloseable {
         this.everyTrend = other.everyTrend;
         this.windows = new TreeMap<>(other.windows);
         windows.keySet().removeIf(runs.negate());
+        this.events = new TreeMap<>(other.events);
+        events.keySet().removeIf(runs.negate());
         this.readMetrics = other.readMetrics;
         this.limits = other.limits.stream()
                 .filter(group -> group.rows().stream()
@@ -611,6 +618,15 @@ public final class RuleSet implements AutoCloseable {
         }
         return Stream.concat(Stream.of(rule), graph.namesBehind(rule).stream())
                 .flatMap(one -> windows.getOrDefault(one, List.of()).stream())
+                .toList();
+    }
+
+    /** What all patterns of events and recurrences ask for. */
+    public List<EventSpec> eventSpecs() {
+        return Stream.concat(
+                        events.values().stream().flatMap(List::stream),
+                        standIns == null ? Stream.empty() : standIns.source.eventSpecs().stream())
+                .distinct()
                 .toList();
     }
 

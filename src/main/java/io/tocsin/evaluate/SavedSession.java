@@ -48,6 +48,11 @@ public final class SavedSession {
         return facts.series().lasting();
     }
 
+    /** The events that rules name, which outlast a restart too. */
+    public EventFacts events() {
+        return facts.events();
+    }
+
     /** Continues the trends, windows and totals that {@link #state} has saved. Call it before the first reading. */
     public void restoreState(Map<Integer, byte[]> blocks) {
         facts.restore(blocks, session.rules());

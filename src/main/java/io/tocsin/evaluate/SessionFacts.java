@@ -9,6 +9,7 @@ import io.tocsin.model.FailedNode;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Metric;
+import io.tocsin.model.OverdueEvent;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
@@ -59,7 +60,7 @@ final class SessionFacts {
 
     private final StateBlocks state;
     private final TrendFacts trends;
-    private final RecurrenceFacts recurrences = new RecurrenceFacts(expiries);
+    private final EventFacts events;
     private final TimeOfDayFact timeOfDay;
     private final WindowFacts windows;
     /** Whether a rule may notice by its trend that a series has vanished. */
@@ -92,6 +93,7 @@ final class SessionFacts {
             conclusions.markKeysOf(key);
             evidence.removed(key);
         });
+        this.events = new EventFacts(settings, expiries, windows.limits());
     }
 
     void attach(KieSession session, AlphaFilter filter) {
@@ -101,7 +103,7 @@ final class SessionFacts {
         sources.attach(session);
         trends.attach(session);
         windows.attach(session);
-        recurrences.attach(session);
+        events.attach(session);
         outages.attach(session);
         timeOfDay.attach(session);
     }
@@ -126,7 +128,7 @@ final class SessionFacts {
         keepsEndedTrends = rules.asksForStaleTrends();
         windows.use(rules, series);
         timeOfDay.use(rules, now.toEpochMilli());
-        recurrences.use(rules);
+        events.use(rules);
         outages.use(rules);
         sources.silentNodes().use(rules);
     }
@@ -154,7 +156,7 @@ final class SessionFacts {
         }
         timeOfDay.refill();
         windows.refill();
-        recurrences.refill();
+        events.refill();
         outages.refill();
         sources.refill();
         for (Series one : series.unpacked()) {
@@ -170,7 +172,7 @@ final class SessionFacts {
         other.insert(new ExpectedMetric.Cluster(settings.cluster()));
         timeOfDay.copyInto(other);
         windows.copyInto(other);
-        recurrences.copyInto(other);
+        events.copyInto(other);
         outages.copyInto(other);
         sources.copyInto(other);
         for (Series one : series.unpacked()) {
@@ -517,7 +519,7 @@ final class SessionFacts {
             } else if (due == timeOfDay) {
                 timeOfDay.expire(at);
             } else {
-                recurrences.expire(due, at);
+                events.expire((EventTrack) due);
             }
         }
         windows.expire(at);
@@ -607,7 +609,7 @@ final class SessionFacts {
         sources.disconnect(one, forgotten(one.key));
     }
 
-    /** Removes a node with its checks and series, and the count of its recurring alerts. */
+    /** Removes a node with its checks and series, its events and the count of its recurring alerts. */
     void forget(String node) {
         List<SourceState> all = sources.ofNode(node);
         forget(sources.seriesOf(node));
@@ -617,7 +619,7 @@ final class SessionFacts {
                         || one.reading instanceof ExternalAlert alert && node.equals(alert.failedNode()))
                 .toList());
         all.forEach(sources::remove);
-        recurrences.forget(node);
+        events.forget(node);
         windows.forgetNode(node);
         state.removeRestored(saved -> node.equals(saved.node()));
     }
@@ -655,7 +657,7 @@ final class SessionFacts {
 
     /**
      * Removes those among some facts that are readings without a fresh series, alerts that no one repeats, or silent sources with
-     * all their series. What {@linkplain KeptAlerts keeps another alert open} stays.
+     * all their series. An overdue event is no longer waited for. What {@linkplain KeptAlerts keeps another alert open} stays.
      */
     void removeStale(List<Object> facts) {
         for (Object fact : facts) {
@@ -668,6 +670,8 @@ final class SessionFacts {
                 removeSilent(sources.get(source.node(), source.check()));
             } else if (fact instanceof Statistics statistics) {
                 windows.hideIfStale(statistics);
+            } else if (fact instanceof OverdueEvent overdue) {
+                events.giveUp(overdue);
             }
         }
     }
@@ -754,8 +758,8 @@ final class SessionFacts {
         return outages;
     }
 
-    RecurrenceFacts recurrences() {
-        return recurrences;
+    EventFacts events() {
+        return events;
     }
 
     TimeOfDayFact timeOfDay() {

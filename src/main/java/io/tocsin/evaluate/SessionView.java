@@ -241,7 +241,7 @@ public final class SessionView {
 
     /** Visits the alerts that fired within the last hour; those of one key in their order. */
     public void eachFiring(FiringVisitor visitor) {
-        facts.recurrences().each(visitor);
+        facts.events().eachFiring(visitor);
     }
 
     /** How many series there are. */

@@ -15,6 +15,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.TimeOfDay;
+import io.tocsin.model.TimedEvent;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Trend;
 import io.tocsin.tracking.ActiveFinding;
@@ -352,6 +353,7 @@ final class StandingFindings {
                 || fact instanceof Statistics
                 || fact instanceof TimeOfDay
                 || fact instanceof Recurrence
+                || fact instanceof TimedEvent
                 || fact instanceof Number
                 || fact instanceof String;
     }

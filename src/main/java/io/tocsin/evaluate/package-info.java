@@ -18,7 +18,8 @@
  *   <li>{@link LastingReadings} decides which readings outlast a restart.
  *   <li>{@link WindowFacts} keeps windows and totals in {@link Buckets}, and {@link WindowEvidence} says when the end of
  *       a finding on them is evidence.
- *   <li>{@link TimeOfDayFact}, {@link RecurrenceFacts} and {@link SilentNodeFacts} compute the facts of these names.
+ *   <li>{@link TimeOfDayFact} and {@link SilentNodeFacts} compute the facts of these names.
+ *   <li>{@link EventFacts} computes recent and overdue events and recurrences from the times in each {@link EventTrack}.
  *   <li>{@link OutageFacts} keeps the outages that the monitor has found, and {@link BehindLabels} checks the label {@code behind}.
  *   <li>{@link SourceTable} decides when the data of a node or check is missing, and when it is gone.
  *   <li>{@link LabelSources} says which source gives a node which labels, and {@link NodeLabelTable} how long they are

@@ -29,7 +29,8 @@ public final class FactScope {
                 && alert.subject().equals(subjectOf(fact));
     }
 
-    private static boolean labelsAgree(Map<String, String> these, Map<String, String> those) {
+    /** Whether each label that both have has the same value. */
+    public static boolean labelsAgree(Map<String, String> these, Map<String, String> those) {
         boolean otherJob = differ(these, those, "job");
         for (String name : these.keySet()) {
             if (differ(these, those, name) && !(otherJob && OF_TARGET.contains(name))) {
@@ -63,7 +64,7 @@ public final class FactScope {
                 .toList();
     }
 
-    /** The subject of a reading, window, total, trend or source; null for another fact. */
+    /** The subject of a reading, window, total, trend, event or source; null for another fact. */
     public static String subjectOf(Object fact) {
         if (fact instanceof Reading reading) {
             return reading.subject();
@@ -71,6 +72,8 @@ public final class FactScope {
             return statistics.subject();
         } else if (fact instanceof Trend trend) {
             return trend.subject();
+        } else if (fact instanceof TimedEvent event) {
+            return event.subject();
         }
         return fact instanceof Source source ? source.name() : null;
     }
@@ -82,6 +85,8 @@ public final class FactScope {
             return statistics.node();
         } else if (fact instanceof Trend trend) {
             return trend.node();
+        } else if (fact instanceof TimedEvent event) {
+            return event.node();
         } else if (fact instanceof Source source) {
             return source.node();
         }
@@ -101,6 +106,8 @@ public final class FactScope {
             return statistics.labels();
         } else if (fact instanceof Trend trend) {
             return SeriesNames.labelsIn(trend.key());
+        } else if (fact instanceof TimedEvent event) {
+            return event.labels();
         } else if (fact instanceof Source source) {
             return source.labels();
         }

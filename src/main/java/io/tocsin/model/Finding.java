@@ -81,6 +81,11 @@ public record Finding(
         return start(alertType, windowOrTotal.subject(), windowOrTotal.node(), windowOrTotal.labels());
     }
 
+    /** A finding about the series or alert of an event; takes over its labels. */
+    public static Finding of(String alertType, TimedEvent event) {
+        return start(alertType, event.subject(), event.node(), event.labels());
+    }
+
     /** A finding about a silent node or check; takes over the labels of a node. */
     public static Finding of(String alertType, Source source) {
         Finding finding = start(alertType, source.name(), source.node(), source.labels());

@@ -403,6 +403,11 @@ public final class Rules {
         return windowOrTotal instanceof Window ? SeriesNames.field(windowOrTotal.key(), name) : "";
     }
 
+    /** A label of an event; {@code node} is its field where it has no such label. Empty if it has none. */
+    public static String label(TimedEvent event, String name) {
+        return event.labels().getOrDefault(name, name.equals("node") ? given(event.node(), "") : "");
+    }
+
     /** A label of a node or check; {@code node} is its field where it has no such label. Empty if it has none. */
     public static String label(Source source, String name) {
         return source.labels().getOrDefault(name, name.equals("node") ? given(source.node(), "") : "");

@@ -6,7 +6,8 @@
  *
  * <ul>
  *   <li>A fact is the class that a rule names, such as {@link Metric}, {@link HealthCheck}, {@link Trend},
- *       {@link Window}, {@link Total}, {@link TimeOfDay}, {@link Recurrence}, {@link Source}, {@link SilentNodes},
+ *       {@link Window}, {@link Total}, {@link TimeOfDay}, {@link Recurrence}, {@link RecentEvent},
+ *       {@link OverdueEvent}, {@link Source}, {@link SilentNodes},
  *       {@link Outage}, {@link Topology} or {@link Alert}.
  *   <li>The conclusions with their options are {@link Finding}, {@link Escalation}, {@link Route}, {@link Recovery},
  *       {@link Consequence}, {@link FlapDetection} and {@link ClusterHealth}.

@@ -129,6 +129,7 @@ public final class ClusterMonitor implements AutoCloseable {
         try {
             session.advance(now);
             session.saved().restoreState(stored.state());
+            session.saved().events().restore(restored.readings());
             session.view()
                     .conclusions()
                     .useReceivers(
@@ -299,6 +300,7 @@ public final class ClusterMonitor implements AutoCloseable {
         expiryEnabled = former.expiryEnabled;
         session.saved().state().markAllChanged();
         session.saved().lasting().succeed(former.session.saved().lasting());
+        session.saved().events().storeAgain();
         parts.webhookKeys.storeAgain();
         registry().storeAgain(former.registry());
     }
@@ -426,7 +428,8 @@ public final class ClusterMonitor implements AutoCloseable {
 
     /** Whether readings wait for a step that stores them, as the store was unavailable when they came. */
     public boolean hasUnstoredReadings() {
-        return session.saved().lasting().hasChanges();
+        return session.saved().lasting().hasChanges()
+                || session.saved().events().hasChanges();
     }
 
     /** Has the trends, windows and totals under the alerts of a step saved first; whether there is anything to save. */
@@ -472,8 +475,11 @@ public final class ClusterMonitor implements AutoCloseable {
         }
         parts.notifications.plan(now);
         parts.escalations.endStep();
-        LastingReadings.Changes readings =
-                storeWorks || closing ? session.saved().lasting().drain() : LastingReadings.Changes.NONE;
+        LastingReadings.Changes readings = storeWorks || closing
+                ? session.saved()
+                        .events()
+                        .addChangesTo(session.saved().lasting().drain())
+                : LastingReadings.Changes.NONE;
         return alerts.finishStep(now)
                 .build(
                         cluster(),
@@ -523,10 +529,11 @@ public final class ClusterMonitor implements AutoCloseable {
         return alerts.openLives().stream().map(StoredAlert::alert).toList();
     }
 
-    /** Whether it has no readings, windows, sources, keys of webhooks or open alerts, and no alerts that wait for the report about a maintenance. */
+    /** Whether it has no readings, windows, events, sources, keys of webhooks or open alerts, and no alerts that wait for the report about a maintenance. */
     public boolean isEmpty() {
         return session.view().size() == 0
                 && !session.saved().hasWindows()
+                && !session.saved().events().hasStored()
                 && session.view().sources().all().isEmpty()
                 && alerts.openLives().isEmpty()
                 && parts.webhookKeys.isEmpty()

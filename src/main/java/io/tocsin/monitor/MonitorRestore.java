@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.evaluate.EventFacts;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.VaryingLabel;
@@ -67,6 +68,7 @@ final class MonitorRestore {
         for (Reading reading : restored.readings()) {
             if (!WebhookKeys.isOwn(reading)
                     && !Replicas.isOwn(reading)
+                    && !EventFacts.isOwn(reading)
                     && session.saved().restoreLasting(reading, evidence.contains(reading.key()))) {
                 senders.restore(reading);
             }

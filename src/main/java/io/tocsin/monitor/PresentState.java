@@ -56,7 +56,9 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
                         .webhookKeys
                         .addAllTo(monitor.parts()
                                 .replicas
-                                .addAllTo(monitor.saved().lasting().all())));
+                                .addAllTo(monitor.saved()
+                                        .events()
+                                        .addAllTo(monitor.saved().lasting().all()))));
     }
 
     /** As {@link ClusterSnapshot#interrupted}. */

@@ -10,6 +10,7 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Telemetry;
+import io.tocsin.model.TimedEvent;
 import io.tocsin.model.Timing;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Total;
@@ -69,6 +70,8 @@ final class AlertScope {
             nodes.add(window.node());
         } else if (fact instanceof Trend trend) {
             nodes.add(trend.node());
+        } else if (fact instanceof TimedEvent event) {
+            nodes.add(event.node());
         } else if (fact instanceof Reading reading) {
             nodes.add(reading.node());
         } else if (fact instanceof Source source) {

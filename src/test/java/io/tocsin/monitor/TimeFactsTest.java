@@ -127,6 +127,7 @@ class TimeFactsTest extends SharedRulesFixture {
         List<Object> facts =
                 fixture.life(fixture.alert("y_flaps").id()).because().get(0).facts();
         assertThat(facts)
-                .contains(new Recurrence("y_high", "n1/y", "n1", 3, MonitorFixture.at(0), MonitorFixture.at(1200)));
+                .contains(
+                        new Recurrence("y_high", "n1/y", "n1", "1h", 3, MonitorFixture.at(0), MonitorFixture.at(1200)));
     }
 }

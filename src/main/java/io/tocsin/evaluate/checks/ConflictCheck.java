@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.checks;
 
+import io.tocsin.evaluate.parse.EventPattern;
 import io.tocsin.evaluate.parse.FactTypes;
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.evaluate.parse.RuleOutline;
@@ -102,7 +103,7 @@ public final class ConflictCheck {
      */
     private void checkMatchedTypes(RuleOutline rule) {
         rule.patterns().stream()
-                .filter(pattern -> pattern.type() == Alert.class)
+                .filter(pattern -> pattern.type() == Alert.class || EventPattern.is(pattern))
                 .flatMap(pattern -> pattern.comparisons("alertType"))
                 .filter(one -> one.operator().matches("[!=]=") && one.literal() != null)
                 .filter(one -> !alertTypes.containsKey(one.literal()))

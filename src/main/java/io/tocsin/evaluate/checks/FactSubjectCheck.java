@@ -14,6 +14,7 @@ import io.tocsin.model.DeclaredFact;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
+import io.tocsin.model.TimedEvent;
 import io.tocsin.model.Trend;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +116,7 @@ final class FactSubjectCheck {
     }
 
     private static boolean hasSubject(Class<?> type) {
-        return Stream.of(Reading.class, Statistics.class, Trend.class, Source.class)
+        return Stream.of(Reading.class, Statistics.class, Trend.class, TimedEvent.class, Source.class)
                 .anyMatch(kind -> kind.isAssignableFrom(type));
     }
 

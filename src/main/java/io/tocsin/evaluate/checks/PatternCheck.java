@@ -3,6 +3,7 @@ package io.tocsin.evaluate.checks;
 import io.tocsin.evaluate.parse.Alternatives;
 import io.tocsin.evaluate.parse.DeclaredTypes;
 import io.tocsin.evaluate.parse.DrlText;
+import io.tocsin.evaluate.parse.EventPattern;
 import io.tocsin.evaluate.parse.FactPattern;
 import io.tocsin.evaluate.parse.FactTypes;
 import io.tocsin.evaluate.parse.RuleOutline;
@@ -154,6 +155,8 @@ public final class PatternCheck {
         pattern.constraints().forEach(constraint -> checkConstraint(pattern, constraint, ranges));
         if (WindowPattern.is(pattern) && problems.stream().skip(before).allMatch(RuleProblem::warning)) {
             problems.addAll(new WindowPattern(pattern, text).problems());
+        } else if (EventPattern.is(pattern) && problems.stream().skip(before).allMatch(RuleProblem::warning)) {
+            problems.addAll(new EventPattern(pattern, text).problems());
         }
     }
 

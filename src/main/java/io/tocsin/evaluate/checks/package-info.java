@@ -7,7 +7,7 @@
  * <ul>
  *   <li>{@link RuleLint} calls the checks of one rule, such as {@link PatternCheck}, and {@link FunctionCheck} checks
  *       what functions contain.
- *   <li>{@link SelectionCheck} and {@link SurpriseCheck} warn of rules that compile but probably mean something else.
+ *   <li>{@link SelectionCheck}, {@link PastCheck} and {@link SurpriseCheck} warn of rules that compile but probably mean something else.
  *   <li>{@link ConflictCheck} compares rules and tables with each other.
  * </ul>
  */

@@ -63,8 +63,9 @@ public final class Alternatives {
         add("over window", window("queue_depth", "5m", "mean > 100"));
         add(
                 TEMPORAL,
-                "facts are states and not events: match both with fresh, add .holdFor(\"5m\") for a delay, or match"
-                        + " Source(silent) for a reading that does not come");
+                "for something that follows an event, match RecentEvent(metric == \"deployed\", over == \"10m\"); for an end"
+                        + " that does not come, OverdueEvent(metric == \"backup_started\", until == \"backup_done\", over =="
+                        + " \"30m\"); see ./tocsin help guides/time");
         add(
                 "if else switch",
                 "write one rule for each case, or choose a value with a ? b : c, as in .severity($m.value() > 95 ?"
@@ -130,7 +131,8 @@ public final class Alternatives {
         return switch (name) {
             case "enabled", "disabled" -> "write enabled false, without @";
             case "salience", "timer", "duration" -> to(name);
-            case "role", "timestamp", "expires" -> "leave it out; a reading is fresh for its ttl, so match fresh";
+            case "role", "timestamp", "expires" ->
+                "leave it out; a reading is fresh for its ttl, so match fresh, or a RecentEvent for another period";
             default -> "leave it out; every rule is evaluated whenever one of its facts changes";
         };
     }

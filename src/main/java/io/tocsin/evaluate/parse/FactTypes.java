@@ -12,7 +12,9 @@ import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.NamedMetrics;
 import io.tocsin.model.Outage;
+import io.tocsin.model.OverdueEvent;
 import io.tocsin.model.PerformanceAnalysis;
+import io.tocsin.model.RecentEvent;
 import io.tocsin.model.Recurrence;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.SilentNodes;
@@ -68,6 +70,8 @@ public final class FactTypes {
                 Total.class,
                 Alert.class,
                 Recurrence.class,
+                RecentEvent.class,
+                OverdueEvent.class,
                 NamedMetrics.class,
                 TimeOfDay.class)) {
             TYPES.put(type.getSimpleName(), type);

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param over the period
  */
 public record WindowSpec(boolean total, String metric, String where, String by, String over) {
-    @Limit("days of the period of a window or total")
+    @Limit("days of the period of a window, total, event or recurrence")
     private static final int MAX_DAYS = 30;
 
     private static final Pattern LABEL_NAME = Pattern.compile("[^\\s=!~\"'{}(),]+");
@@ -46,9 +46,11 @@ public record WindowSpec(boolean total, String metric, String where, String by, 
      * @throws IllegalArgumentException if it is no duration from one minute to 30 days
      */
     public long periodMillis() {
-        if (total && over.isEmpty()) {
-            return 0;
-        }
+        return total && over.isEmpty() ? 0 : millisOf(over);
+    }
+
+    /** The same for any period that a rule names. */
+    static long millisOf(String over) {
         Duration period = Text.duration(over);
         if (period.compareTo(Duration.ofMinutes(1)) < 0 || period.compareTo(Duration.ofDays(MAX_DAYS)) > 0) {
             throw new IllegalArgumentException(

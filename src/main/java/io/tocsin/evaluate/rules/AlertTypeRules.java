@@ -7,6 +7,7 @@ import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.tables.LimitGroup;
 import io.tocsin.evaluate.tables.NodePattern;
 import io.tocsin.model.Alert;
+import io.tocsin.model.RecentEvent;
 import io.tocsin.model.Recurrence;
 import io.tocsin.model.RuleRef;
 import java.util.LinkedHashSet;
@@ -102,7 +103,9 @@ public final class AlertTypeRules {
     }
 
     private boolean mayMatchAlert(FactPattern pattern) {
-        return (pattern.type() == Alert.class || pattern.type() == Recurrence.class)
+        return (pattern.type() == Alert.class
+                        || pattern.type() == Recurrence.class
+                        || pattern.type() == RecentEvent.class && namesType(pattern))
                 && (namesType(pattern)
                         || pattern.constraints().stream()
                                 .noneMatch(

@@ -4,6 +4,7 @@ import io.tocsin.evaluate.checks.AggregateCheck;
 import io.tocsin.evaluate.checks.CommentCheck;
 import io.tocsin.evaluate.checks.FunctionCheck;
 import io.tocsin.evaluate.checks.HeaderCheck;
+import io.tocsin.evaluate.checks.PastCheck;
 import io.tocsin.evaluate.checks.PatternCheck;
 import io.tocsin.evaluate.checks.RuleLint;
 import io.tocsin.evaluate.checks.SelectionCheck;
@@ -220,6 +221,7 @@ public final class DrlFiles {
                 Stream.of(
                                 CommentCheck.problems(rule),
                                 SurpriseCheck.warnings(rule),
+                                PastCheck.warnings(rule),
                                 PatternCheck.warnings(rule),
                                 SelectionCheck.warnings(rule))
                         .flatMap(List::stream)

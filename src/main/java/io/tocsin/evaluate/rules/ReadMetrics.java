@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.parse.EventSpec;
 import io.tocsin.evaluate.parse.FactPattern;
 import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.tables.ExpectedMetric;
@@ -51,6 +52,10 @@ public record ReadMetrics(boolean all, Set<String> names, Set<String> ofTables, 
                 .flatMap(List::stream)
                 .map(needs -> needs.spec().metric())
                 .forEach(metric -> names.addAll(List.of(metric, CounterRate.nameOf(metric))));
+        files.events().values().stream()
+                .flatMap(List::stream)
+                .flatMap(spec -> spec.metrics().stream())
+                .forEach(metric -> names.addAll(EventSpec.readingNames(metric)));
         Set<String> endings = new HashSet<>();
         for (RuleOutline rule : files.outlines()) {
             for (FactPattern pattern : rule.patterns()) {

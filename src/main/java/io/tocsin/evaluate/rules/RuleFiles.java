@@ -9,6 +9,8 @@ import io.tocsin.evaluate.earlier.SplitDefaults;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.parse.DeclaredTypes;
 import io.tocsin.evaluate.parse.DrlText;
+import io.tocsin.evaluate.parse.EventPattern;
+import io.tocsin.evaluate.parse.EventSpec;
 import io.tocsin.evaluate.parse.FactGraph;
 import io.tocsin.evaluate.parse.FactPattern;
 import io.tocsin.evaluate.parse.FactPattern.Comparison;
@@ -303,6 +305,18 @@ public final class RuleFiles {
                 .flatMap(group -> group.rows().stream())
                 .forEach(row -> windows.put(row.rule().name(), List.of(row.needs())));
         return windows;
+    }
+
+    /** What the patterns of events and recurrences ask for, by the names of the enabled rules that have some; only without errors. */
+    public Map<String, List<EventSpec>> events() {
+        Map<String, List<EventSpec>> events = new TreeMap<>();
+        enabled()
+                .forEach(rule -> rule.patterns().stream()
+                        .filter(EventPattern::is)
+                        .forEach(pattern -> events.computeIfAbsent(
+                                        rule.info().ref().name(), any -> new ArrayList<>())
+                                .add(new EventPattern(pattern, rule.text()).spec())));
+        return events;
     }
 
     private static String trendMetric(FactPattern trend) {

@@ -1,6 +1,8 @@
 package io.tocsin.evaluate.rules;
 
 import io.tocsin.evaluate.parse.ConstraintTree;
+import io.tocsin.evaluate.parse.EventPattern;
+import io.tocsin.evaluate.parse.EventSpec;
 import io.tocsin.evaluate.parse.FactGraph;
 import io.tocsin.evaluate.parse.FactPattern;
 import io.tocsin.evaluate.parse.FactPattern.Role;
@@ -181,6 +183,10 @@ public final class RuleInputs {
                     ? Stream.of(of(named.needs(rule.patterns()), pattern, position))
                     : Stream.empty();
         }
+        if (EventPattern.is(pattern)) {
+            EventPattern named = new EventPattern(pattern, rule.text());
+            return named.problems().isEmpty() ? of(named.spec(), pattern, position) : Stream.empty();
+        }
         if (!reading && fact != Trend.class && fact != Source.class) {
             return Stream.empty();
         }
@@ -218,6 +224,20 @@ public final class RuleInputs {
                 pattern.role() == Role.NOT,
                 position,
                 spec.total() && !staysInOneCluster(spec));
+    }
+
+    /** The series of an event. The rule also matches without the end that it waits for. */
+    private static Stream<RuleInput> of(EventSpec spec, FactPattern pattern, int position) {
+        return spec.metrics().stream().map(metric -> {
+            boolean isEnd = metric.equals(spec.until());
+            return new RuleInput(
+                    pattern.name() + (isEnd ? "(until" : "(metric") + " == \"" + metric + "\")",
+                    Reading.class,
+                    selectors(EventSpec.readingNames(metric), false, List.of()),
+                    false,
+                    isEnd || pattern.role() == Role.NOT,
+                    isEnd ? -1 : position);
+        });
     }
 
     private static boolean staysInOneCluster(WindowSpec total) {

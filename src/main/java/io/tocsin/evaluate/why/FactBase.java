@@ -6,6 +6,7 @@ import io.tocsin.model.DeclaredFact;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Telemetry;
+import io.tocsin.model.TimedEvent;
 import io.tocsin.model.Total;
 import io.tocsin.model.Trend;
 import java.util.HashMap;
@@ -56,6 +57,7 @@ final class FactBase {
                 || type == Source.class
                 || type == Trend.class
                 || Statistics.class.isAssignableFrom(type)
+                || TimedEvent.class.isAssignableFrom(type)
                 || type == Alert.class
                 || DeclaredFact.isDeclared(type) && FactTypes.fieldType(type, "node") == String.class;
     }
@@ -81,6 +83,9 @@ final class FactBase {
         }
         if (fact instanceof Statistics statistics) {
             return statistics.node();
+        }
+        if (fact instanceof TimedEvent event) {
+            return event.node();
         }
         if (fact instanceof DeclaredFact declared) {
             return DeclaredFact.nodeOf(declared);

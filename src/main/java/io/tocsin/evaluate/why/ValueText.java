@@ -6,6 +6,7 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Text;
+import io.tocsin.model.TimedEvent;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Trend;
 import io.tocsin.model.Wire;
@@ -66,6 +67,9 @@ public final class ValueText {
             return statistics.subject()
                     + (statistics.where().isEmpty() ? "" : " where " + statistics.where())
                     + (statistics.over().isEmpty() ? "" : " over " + statistics.over());
+        }
+        if (fact instanceof TimedEvent event) {
+            return event.subject() + " over " + event.over();
         }
         if (fact instanceof Alert alert) {
             return alert.alertType() + " of " + alert.subject();

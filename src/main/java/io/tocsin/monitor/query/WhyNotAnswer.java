@@ -205,7 +205,17 @@ final class WhyNotAnswer {
 
         /** Facts that are no readings of a node. */
         private static final Set<String> NOT_REPORTED = Set.of(
-                "Alert", "NamedMetrics", "Recurrence", "Source", "TimeOfDay", "Topology", "Total", "Trend", "Window");
+                "Alert",
+                "NamedMetrics",
+                "OverdueEvent",
+                "RecentEvent",
+                "Recurrence",
+                "Source",
+                "TimeOfDay",
+                "Topology",
+                "Total",
+                "Trend",
+                "Window");
 
         private final WhyNotRequest request;
 
@@ -365,6 +375,8 @@ final class WhyNotAnswer {
         private static String hint(TraceStep step) {
             return switch (step.type()) {
                 case "Trend" -> "; a trend needs 10 recent readings and 10 before them that span 10 minutes";
+                case "RecentEvent" -> "; it needs a value other than 0, or a new alert, within its period";
+                case "OverdueEvent" -> "; it needs a start that has had no end for its whole period";
                 case "Window" -> "; a window needs a reading within its period";
                 case "Total" -> "; a total needs a fresh series that it selects, or a reading of one within its period";
                 case "Topology" -> "; the configuration lists no nodes of this cluster under clusters:";

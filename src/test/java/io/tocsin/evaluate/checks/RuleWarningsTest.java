@@ -57,6 +57,10 @@ class RuleWarningsTest {
             $m : Metric(name == "a[5m]")                             | write Window(metric == "a", over == "5m", …)
             $m : Metric(fresh && (value > "5"))                      | write the number without quotes
             $m : Total(metric == "a", series > 0, $s : count / series) | write $s : ratio(count, series)
+            $m : Metric($s : subject) accumulate(Alert(alertType == "x", subject == $s); $c : count(); $c >= 3) | Recurrence(alertType == "x", over == "24h", times >= 3)
+            $m : Metric($k : key) accumulate(Metric(name == "a", key == $k); $c : count(); $c > 4) | Window(metric == "a", over == "10m", count >= 5)
+            $m : Metric(name == "a", $k : key, $v : value) Metric(name == "a", key == $k, value > $v * 2) | Window(metric == "a", over == "10m", value > previous * 2)
+            $m : Metric(name == "a", $n : node) Metric(name == "a", node == $n, timestamp > $m.timestamp) | two readings of one series can never match
             $m : Metric(value > 5) @watch(!*)                        | @watch can keep a pattern from seeing a new reading
             """)
     void surprisingCodeIsWarnedOf(String left, String hint) {
@@ -76,6 +80,8 @@ class RuleWarningsTest {
                 "$m : Metric(name == \"a / b\", value / 1000 > 1, value / ten() > 1, value / (60 * 60) > 1)",
                 "$m : Total(metric == \"a\", where == \"host=a.example.org, version=1.2, code=~5..\")",
                 "$m : Source() not Metric(name == \"a\", node == $m.node)",
+                "$m : Metric($n : node) accumulate(Alert(alertType == \"x\", node == $n); $c : count(); $c >= 3)",
+                "$m : Metric(name == \"a\", $n : node, $v : value) Metric(name == \"a\", node == $n, value > $v * 2)",
                 "$m : Metric(value > 0, 5 / value > 1)",
                 "$m : Metric(value >= ten(), 5 / (double) value > 1)",
                 "$m : Metric(5 / (value + 1) > 1, 5 / Math.max(value, 1) > 1)",
@@ -84,6 +90,16 @@ class RuleWarningsTest {
             })
     void codeThatProvidesForItGetsNoWarning(String left) {
         assertThat(review(Map.of("x.drl", RULE.formatted(left)))).isEmpty();
+    }
+
+    @Test
+    void holdThatWaitsForALaterReadingIsWarnedOf() {
+        String rule = RULE.formatted(
+                "$m : Metric(name == \"a\", $n : node, $t : timestamp) not Metric(name == \"b\", node == $n, timestamp > $t)");
+        assertThat(review(Map.of("x.drl", rule.replace("\"high\")", "\"high\").holdFor(\"30m\")"))))
+                .singleElement()
+                .asString()
+                .contains("warning: ", "OverdueEvent(metric == \"a\", until == \"b\", over == \"30m\")");
     }
 
     @Test

@@ -29,6 +29,14 @@ class WindowPatternTest {
             Window(metric == "a", over == "59s")                    -> 6:31: over: found the period "59s"; allowed: 1m to 30d
             Total(metric == "a", over == "31d")                     -> 6:30: over: found the period "31d"; allowed: 1m to 30d
             Window(metric == "a", over == "hour")                   -> 6:31: over: "hour" is not a duration
+            RecentEvent(metric == "a", over == "365d")              -> 6:36: over: found the period "365d"; allowed: 1m to 30d
+            Recurrence(over == "1y")                                -> 6:20: over: "1y" is not a duration
+            Recurrence(over != "1h")                                -> 6:12: over says which Recurrence is kept
+            RecentEvent(over == "1h")                               -> 6:1: RecentEvent names no metric and no alertType
+            RecentEvent(metric == "a", alertType == "b", over == "1h") -> 6:1: RecentEvent names a metric and an alertType
+            OverdueEvent(metric == "a", over == "1h")               -> 6:1: OverdueEvent names no end; add a constraint such as until ==
+            OverdueEvent(metric == "a", until == "b")               -> 6:1: OverdueEvent names no period
+            OverdueEvent(metric == "a", until == "a", over == "1h") -> 6:1: OverdueEvent has one metric for its start and its end
             Window(metric == "a")                                   -> 6:1: Window names no period; add a constraint such as over == "1h"
             Total(sum > 1)                                          -> 6:1: Total names no metric
             Total(metric == "a", where == "code")                   -> 6:31: where: found "code"; allowed: name=value

@@ -13,7 +13,9 @@ import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.ModelFixtures;
+import io.tocsin.model.OverdueEvent;
 import io.tocsin.model.Reading;
+import io.tocsin.model.RecentEvent;
 import io.tocsin.model.Recurrence;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
@@ -189,7 +191,9 @@ class StoredAlertJsonTest {
             new Source("n2", null, NOW, true, 0, Map.of("rack", "r7"), false, false, false, null),
             new Topology("main", List.of("n2", "n1"), 2),
             new TimeOfDay(23, DayOfWeek.SUNDAY, "Europe/Vienna"),
-            new Recurrence("memory_usage", "main", null, 4, Instant.EPOCH, Instant.EPOCH.plusMillis(1)),
+            new RecentEvent("", "reported_change", "10m", null, "main", Map.of(), Instant.EPOCH),
+            new OverdueEvent("started", "done", "30m", "n1", "n1/started{db=a}", Map.of("db", "a"), Instant.EPOCH),
+            new Recurrence("memory_usage", "main", null, "24h", 4, Instant.EPOCH, Instant.EPOCH.plusMillis(1)),
             new Trend("k", "n1", "n1/w", "latency_p95", 1, 2, 3, -4, Double.NaN, 0.1, 20, true, false, null),
         };
         assertThat(facts(facts)).containsExactly(facts);

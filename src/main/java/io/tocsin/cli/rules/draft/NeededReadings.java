@@ -1,5 +1,6 @@
 package io.tocsin.cli.rules.draft;
 
+import io.tocsin.evaluate.parse.EventSpec;
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.rules.RuleInput;
@@ -26,12 +27,13 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * The readings that some rules need.
  *
- * @param lookBack how long their windows, totals and trends take to fill
+ * @param lookBack how long their windows, totals, events and trends take to fill
  */
 record NeededReadings(ReadingSelection selection, Duration lookBack) {
     /** A trend compares with the hour before its last minutes. */
@@ -63,7 +65,11 @@ record NeededReadings(ReadingSelection selection, Duration lookBack) {
             HealthCheck.TYPE);
 
     /** @param matched whether a rule has a pattern of a type */
-    static NeededReadings of(List<RuleInput> inputs, Stream<WindowNeeds> windows, Predicate<Class<?>> matched) {
+    static NeededReadings of(
+            List<RuleInput> inputs,
+            Stream<WindowNeeds> windows,
+            Stream<EventSpec> events,
+            Predicate<Class<?>> matched) {
         Set<String> metrics = new HashSet<>();
         Set<String> types = new HashSet<>();
         for (RuleInput input : inputs) {
@@ -77,8 +83,10 @@ record NeededReadings(ReadingSelection selection, Duration lookBack) {
         long ofTrends = inputs.stream().anyMatch(RuleInput::trend) ? BASELINE.toMillis() : 0;
         return new NeededReadings(
                 selection(metrics, types),
-                Duration.ofMillis(
-                        windows.mapToLong(needs -> needs.spec().periodMillis()).reduce(ofTrends, Math::max)));
+                Duration.ofMillis(LongStream.concat(
+                                windows.mapToLong(needs -> needs.spec().periodMillis()),
+                                events.mapToLong(EventSpec::millis))
+                        .reduce(ofTrends, Math::max)));
     }
 
     /** Those of a file by itself, which are known long before it is compiled; empty if it needs other files or no readings. */
@@ -91,7 +99,10 @@ record NeededReadings(ReadingSelection selection, Duration lookBack) {
                 .flatMap(List::stream)
                 .toList();
         return Optional.of(of(
-                        inputs, alone.windows().values().stream().flatMap(List::stream), alone.factTypes()::contains))
+                        inputs,
+                        alone.windows().values().stream().flatMap(List::stream),
+                        alone.events().values().stream().flatMap(List::stream),
+                        alone.factTypes()::contains))
                 .filter(NeededReadings::any);
     }
 

@@ -13,7 +13,6 @@ import io.tocsin.evaluate.tables.LimitGroup;
 import io.tocsin.model.Alert;
 import io.tocsin.model.LostNode;
 import io.tocsin.model.Outage;
-import io.tocsin.model.Recurrence;
 import io.tocsin.model.Severity;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -55,7 +54,7 @@ record TriedRules(RuleSet all, List<RuleInfo> shown, Set<String> running, Map<St
         for (RuleInfo rule : shown) {
             if (rule.madeOf() == null
                     && !all.isRouting(rule)
-                    && rule.text().matches("(?s).*\\b(Alert|Recurrence|ClusterHealth)\\s*\\(.*")) {
+                    && rule.text().matches("(?s).*\\b(Alert|Recurrence|RecentEvent|ClusterHealth)\\s*\\(.*")) {
                 rules.stream()
                         .filter(one -> feeds(one, rule, all))
                         .forEach(one -> running.add(one.ref().name()));
@@ -142,7 +141,8 @@ record TriedRules(RuleSet all, List<RuleInfo> shown, Set<String> running, Map<St
     /** Whether a rule that runs, other than a route or a {@code staysWhile}, matches what the alerts of all rules decide. */
     boolean dependsOnOtherAlerts() {
         return matches(Outage.class)
-                || matches(Recurrence.class)
+                || narrowed().eventSpecs().stream()
+                        .anyMatch(spec -> spec.metrics().isEmpty())
                 || matches(LostNode.class)
                 || running.stream()
                         .filter(name -> !RuleFolder.isTable(all.ref(name).file()))
@@ -155,6 +155,9 @@ record TriedRules(RuleSet all, List<RuleInfo> shown, Set<String> running, Map<St
     /** The readings that the running rules need. */
     NeededReadings needs() {
         return NeededReadings.of(
-                allInputs().toList(), running.stream().flatMap(name -> all.windowNeeds(name).stream()), this::matches);
+                allInputs().toList(),
+                running.stream().flatMap(name -> all.windowNeeds(name).stream()),
+                narrowed().eventSpecs().stream(),
+                this::matches);
     }
 }

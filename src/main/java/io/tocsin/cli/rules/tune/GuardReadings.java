@@ -7,6 +7,7 @@ import io.tocsin.model.Statistics;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
+import io.tocsin.model.TimedEvent;
 import io.tocsin.model.Timing;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Total;
@@ -72,13 +73,15 @@ final class GuardReadings {
         return looksBack;
     }
 
-    /** How far the windows, totals and trends among the reasons of an alert look back; zero if there is none. */
+    /** How far the windows, totals, events and trends among the reasons of an alert look back; zero if there is none. */
     static Duration lookBack(List<StoredFinding> reasons) {
         return reasons.stream()
                 .flatMap(because -> because.facts().stream())
                 .map(fact -> fact instanceof Statistics window && !window.over().isEmpty()
                         ? Text.duration(window.over())
-                        : fact instanceof Trend ? BASELINE : Duration.ZERO)
+                        : fact instanceof TimedEvent event
+                                ? Text.duration(event.over())
+                                : fact instanceof Trend ? BASELINE : Duration.ZERO)
                 .reduce(Duration.ZERO, (one, other) -> one.compareTo(other) > 0 ? one : other);
     }
 
