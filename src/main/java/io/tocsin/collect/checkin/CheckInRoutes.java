@@ -217,16 +217,18 @@ final class CheckInRoutes {
     }
 
     private Future<CheckInsResponse> list(RoutingContext ctx) {
-        return store.read().map(all -> {
+        return store.read().compose(all -> {
             Instant now = collector.now();
-            List<Job> shown = new ArrayList<>();
-            all.forEach((name, job) -> shown.add(shown(name, job, now)));
-            shown.sort(Comparator.comparing(Job::state).reversed());
-            return new CheckInsResponse(shown);
+            return jobs.silencedUntil(all, now).map(silenced -> {
+                List<Job> shown = new ArrayList<>();
+                all.forEach((name, job) -> shown.add(shown(name, job, silenced.get(name), now)));
+                shown.sort(Comparator.comparing(Job::state).reversed());
+                return new CheckInsResponse(shown);
+            });
         });
     }
 
-    private Job shown(String name, CheckIn job, Instant now) {
+    private Job shown(String name, CheckIn job, Instant silencedUntil, Instant now) {
         CheckInSettings plan = jobs.plan(name, job);
         CheckInState state = CheckInState.of(name, job, plan, now);
         CheckIn.Results results = job.results();
@@ -248,7 +250,7 @@ final class CheckInRoutes {
                 runs.isEmpty() ? null : runs.getLast(),
                 state.dueAt(),
                 state.deadline(),
-                jobs.silencedUntil(name, job, now),
+                silencedUntil,
                 OpenRuns.joined(results.output(), job.open().log()));
     }
 

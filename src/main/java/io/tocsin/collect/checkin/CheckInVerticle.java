@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -50,6 +51,9 @@ public final class CheckInVerticle extends VerticleBase {
     /** The clocks of members differ by less. */
     private static final Duration MOST_AHEAD = Duration.ofMinutes(1);
 
+    private static final String MOVED = "its job has moved to another node";
+    private static final String REMOVED = "its job was removed";
+
     private static final DeliveryOptions LOCAL =
             new DeliveryOptions().setLocalOnly(true).setSendTimeout(EVERY.toMillis());
 
@@ -71,6 +75,12 @@ public final class CheckInVerticle extends VerticleBase {
         CompletionStage<String> apply(String name, boolean limited, UnaryOperator<String> change);
     }
 
+    /** Tells which alerts would be silenced. */
+    public interface Silences {
+        /** Gives a function that says until when the alert of a finding in a cluster would be silenced, or null. Never fails. */
+        Future<Function<Finding, Instant>> in(String cluster);
+    }
+
     private volatile Map<String, CheckInSettings> configured;
     private final Documents documents;
     private final Routes routes;
@@ -86,7 +96,7 @@ public final class CheckInVerticle extends VerticleBase {
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
     private Supplier<ZoneId> timeZone = () -> ZoneOffset.UTC;
-    private BiFunction<String, Finding, Instant> silences = (cluster, finding) -> null;
+    private Silences silences = cluster -> Future.succeededFuture(finding -> null);
     private Duration every = EVERY;
     private boolean reading;
     private String readError;
@@ -121,21 +131,27 @@ public final class CheckInVerticle extends VerticleBase {
         return this;
     }
 
-    /**
-     * Has the list of jobs say which are silenced. Call it before the deployment.
-     *
-     * @param until gives until when the alert of a finding in a cluster would be silenced, or null
-     */
-    public CheckInVerticle silencedBy(BiFunction<String, Finding, Instant> until) {
-        silences = until;
+    /** Has the list of jobs say which are silenced. Call it before the deployment. */
+    public CheckInVerticle silencedBy(Silences others) {
+        silences = others;
         return this;
     }
 
-    /** Until when a missed run of a job would be silenced; null if it would not. */
-    Instant silencedUntil(String name, CheckIn job, Instant now) {
-        ExternalAlert alert = alert(name, job, now);
-        Severity severity = Objects.requireNonNullElse(plan(name, job).severity(), Severity.WARNING);
-        return silences.apply(alert.cluster(), Finding.of(ALERT_TYPE, alert).severity(severity, alert.message()));
+    /** Until when a missed run would be silenced, by the names of the jobs for which it would. */
+    Future<Map<String, Instant>> silencedUntil(Map<String, CheckIn> jobs, Instant now) {
+        Map<String, Future<Function<Finding, Instant>>> byCluster = new HashMap<>();
+        jobs.forEach((name, job) -> byCluster.computeIfAbsent(place(name, job).cluster(), silences::in));
+        return Future.all(List.copyOf(byCluster.values())).map(known -> {
+            Map<String, Instant> until = new HashMap<>();
+            jobs.forEach((name, job) -> {
+                ExternalAlert alert = alert(name, job, now);
+                Severity severity = Objects.requireNonNullElse(plan(name, job).severity(), Severity.WARNING);
+                Finding missed = Finding.of(ALERT_TYPE, alert).severity(severity, alert.message());
+                var ofCluster = byCluster.get(alert.cluster());
+                until.put(name, ofCluster == null ? null : ofCluster.result().apply(missed));
+            });
+            return until;
+        });
     }
 
     ZoneId timeZone() {
@@ -204,7 +220,7 @@ public final class CheckInVerticle extends VerticleBase {
         CheckIn.Place place = place(name, job);
         return former.equals(place)
                 ? send(List.of(present))
-                : deliver(List.of(ended(alert(name, job, former, now)), present))
+                : deliver(List.of(ended(alert(name, job, former, now), MOVED), present))
                         .compose(taken -> store.change(
                                 name,
                                 false,
@@ -218,7 +234,7 @@ public final class CheckInVerticle extends VerticleBase {
         Instant now = collector.now();
         return send(Stream.of(last.place(), place(name, last))
                 .distinct()
-                .map(place -> ended(alert(name, last, place, now)))
+                .map(place -> ended(alert(name, last, place, now), REMOVED))
                 .toList());
     }
 
@@ -293,7 +309,8 @@ public final class CheckInVerticle extends VerticleBase {
         openAlerts.forEach((key, alert) -> {
             if (!found.containsKey(key)) {
                 Head head = alert.head().withTimes(now, now);
-                ExternalAlert end = ended(alert.with(head));
+                ExternalAlert end =
+                        ended(alert.with(head), all.containsKey(alert.labels().get(ALERT_TYPE)) ? MOVED : REMOVED);
                 messages.add(end);
                 open.put(key, end);
             }
@@ -343,9 +360,13 @@ public final class CheckInVerticle extends VerticleBase {
         }
     }
 
-    private static ExternalAlert ended(ExternalAlert alert) {
-        return new ExternalAlert(
-                alert.head(), alert.alertType(), alert.severity(), alert.message(), alert.context(), "", true);
+    /** The end of an alert. That of a job which is not fine is closed unconfirmed, for this reason. */
+    private static ExternalAlert ended(ExternalAlert alert, String because) {
+        Map<String, Object> context = new LinkedHashMap<>(alert.context());
+        if (!alert.ended()) {
+            context.put(ExternalAlert.UNCONFIRMED, because);
+        }
+        return new ExternalAlert(alert.head(), alert.alertType(), alert.severity(), alert.message(), context, "", true);
     }
 
     /** Never fails: the present state is sent again within ten seconds. */

@@ -33,7 +33,6 @@ import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
-import io.tocsin.model.Finding;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.call.Deployments;
@@ -49,7 +48,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,7 +55,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -114,7 +111,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
             HeapBudget budget,
             BiConsumer<String, String> problems,
             Supplier<ZoneId> timeZone,
-            BiFunction<String, Finding, Instant> silencedUntil,
+            CheckInVerticle.Silences silencedUntil,
             WebhookVerticle.Member forWebhooks) {}
 
     /**

@@ -20,6 +20,7 @@ import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.owner.ClusterRouter;
 import io.tocsin.monitor.owner.SilenceVerticle;
 import io.tocsin.monitor.port.MonitorPorts;
+import io.tocsin.monitor.port.Query;
 import io.tocsin.monitor.port.RuleChange;
 import io.tocsin.monitor.query.WatchedAlerts;
 import io.tocsin.oncall.OnCall;
@@ -33,9 +34,14 @@ import io.tocsin.sources.RuleCoverage;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -46,6 +52,9 @@ import java.util.stream.Collectors;
  * called from any thread once it has started.
  */
 public final class MonitorPart implements AppliancePart<MonitoringSettings> {
+    /** The list of jobs waits no longer for the labels of their nodes. */
+    private static final Duration LABELS_WITHIN = Duration.ofSeconds(2);
+
     private final Store store;
     private final Membership members;
     private final MonitorPorts ports;
@@ -203,9 +212,28 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
         return silences.stored();
     }
 
-    /** Until when the alert of a finding in a cluster would be silenced by its own labels; null if it would not. Any thread. */
-    public Instant silencedUntil(String cluster, Finding finding) {
-        return silences.get().wouldSuppressUntil(cluster, finding, List.of(), clock.instant());
+    /**
+     * Gives a function that says until when the alert of a finding in a cluster would be silenced, or null. The labels of its node count
+     * too, unless the cluster's owner does not tell them in time. Any thread.
+     */
+    public Future<Function<Finding, Instant>> silencedUntil(String cluster) {
+        var index = silences.get();
+        Future<JsonArray> nodes = index.isEmpty()
+                ? Future.succeededFuture(new JsonArray())
+                : ports.queries()
+                        .caller(LABELS_WITHIN)
+                        .ask(Query.nodes(cluster))
+                        .map(all -> all.getJsonArray("nodes"));
+        return nodes.otherwise(new JsonArray()).map(all -> {
+            Map<String, List<Map<String, String>>> ofNode = new HashMap<>();
+            all.stream().map(JsonObject.class::cast).forEach(node -> {
+                Map<String, String> labels = new HashMap<>();
+                node.getJsonObject("labels").forEach(one -> labels.put(one.getKey(), (String) one.getValue()));
+                ofNode.put(node.getString("node"), List.of(labels));
+            });
+            return finding -> index.wouldSuppressUntil(
+                    cluster, finding, ofNode.getOrDefault(finding.node(), List.of()), clock.instant());
+        });
     }
 
     /** Why the lanes cannot do their work without a restart; empty if they can. */

@@ -48,7 +48,8 @@ export function loadChecks(only, maxAge = REFRESH_MS) {
   const [probes, targets, jobs] = answers;
   if (computed.version !== live.version || answers.some((answer, i) => answer !== computed.answers[i])) {
     const alerts = alertsOfProbes();
-    const checks = [probes?.checks.map((probe) => withAlert(ofProbe(probe), alerts)), targets?.targets.map(ofTarget), targets?.queries?.map(ofQuery), jobs?.checkins.map(ofJob)]
+    const stopped = [...live.alerts.values()].filter((alert) => alert.fired_at && alert.alert_type.endsWith('_down'));
+    const checks = [probes?.checks.map((probe) => withAlert(ofProbe(probe), alerts)), targets?.targets.map((target) => withProgram(ofTarget(target), stopped)), targets?.queries?.map(ofQuery), jobs?.checkins.map(ofJob)]
       .flatMap((some) => some ?? []).sort(worstFirst);
     computed = { answers, version: live.version, checks };
   }
@@ -85,6 +86,14 @@ function withAlert(check, alerts) {
   const alert = alerts.get(`${check.cluster}\n${check.node}\n${check.name}`);
   if (!alert || check.state !== 'up') return check;
   return { ...check, state: PASSING_STATES[alert.alert_type], health: alert.severity === 'critical' ? 'unhealthy' : 'degraded', problem: alert.message };
+}
+
+/** An exporter that answers is not called up while its program is down. */
+function withProgram(check, stopped) {
+  const types = (check.programs ?? []).map((program) => `${program.toLowerCase().replace(/[^a-z0-9]/g, '')}_down`);
+  const alert = check.state === 'up' && stopped.find(({ cluster, node, alert_type: type, labels }) => cluster === check.cluster
+    && node === check.node && types.includes(type) && (labels?.job ?? check.name) === check.name);
+  return alert ? { ...check, state: 'program_down', health: 'unhealthy', problem: alert.message } : check;
 }
 
 function ofTarget({ job, cluster, node, target, up, error, problem, duration_ms: ms, last_scrape: at, watched, switched_off: off, programs, unwatched }) {

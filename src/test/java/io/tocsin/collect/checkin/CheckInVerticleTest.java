@@ -210,6 +210,18 @@ class CheckInVerticleTest {
     }
 
     @Test
+    void alertOfAJobThatMovesIsClosedUnconfirmedUnlessItsRunHasSucceeded() throws Exception {
+        deploy(Map.of());
+        get("checkin/backup/fail?node=db1");
+        get("checkin/backup/fail?node=db2");
+        get("checkin/backup?node=db3");
+        assertThat(router.all(ExternalAlert.class))
+                .filteredOn(ExternalAlert::ended)
+                .extracting(end -> end.node() + ": " + end.context().get(ExternalAlert.UNCONFIRMED))
+                .containsOnly("db1: its job has moved to another node", "db2: null", "db3: null");
+    }
+
+    @Test
     void alertOfAJobThatIsConfiguredAnewEndsAtItsFormerNode() throws Exception {
         CheckInSettings daily = CheckInSettings.NONE.with("every", "1d");
         String id = deploy(Map.of("backup", daily.with("node", "db1")));

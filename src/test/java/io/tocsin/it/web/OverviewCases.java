@@ -14,11 +14,16 @@ import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.fleet.FleetBrowser;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -330,6 +335,56 @@ class OverviewCases {
             assertThat(tiles(page)).containsText("No readings");
             assertThat(page.locator(".tile:has(.icon.tone-ok)")).containsText("backup");
             assertThat(page.locator(".all-clear")).containsText("1 job is silenced.");
+        }
+    }
+
+    @Test
+    void jobThatIsSilencedByALabelOfItsNodeHasNoCheckMark() {
+        start(NO_HOST + "  checkins: {backup: {every: 1d, node: db-1}, dump: {every: 1d, node: db-2}}\n");
+        send(List.of(
+                usage("db-1", "memory", 5, Map.of("team", "shop")), usage("db-2", "memory", 5, Map.of("team", "lab"))));
+        for (String job : List.of("backup", "dump")) {
+            assertThat(tocsin.http().get("/api/v1/checkin/" + job).status()).isEqualTo(200);
+        }
+        silence("team=lab");
+        try (Browser.Tab tab = Browser.open(tocsin.url())) {
+            assertThat(tab.page().locator(".jobs")).containsText("2 in all, 1 silenced");
+            assertThat(tab.page().locator(".jobs .tile:has(.icon.tone-ok)")).containsText("backup");
+        }
+    }
+
+    @Test
+    void exporterThatAnswersIsNotListedAsUpWhileItsProgramIsDown() throws IOException {
+        AtomicInteger up = new AtomicInteger(0);
+        HttpServer exporter = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        exporter.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(("redis_up " + up + "\n").getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        exporter.start();
+        Path rules = EditedRules.only(home.resolve("rules"), "routing/log").folder();
+        Files.writeString(rules.resolve("redis.csv"), """
+                alert,severity,metric,node,direction,limit,hold,message,runbook
+                redis_down,critical,redis_up,*,equals,0,0s,Redis is down,none: a test
+                """);
+        String scrape = "  scrape: {redis: {targets: [\"127.0.0.1:%d\"], every: 1s}}\n";
+        tocsin = new LocalAppliance(home, rules)
+                .config(NO_HOST + scrape.formatted(exporter.getAddress().getPort()))
+                .start();
+        await().until(() -> tocsin.http().get("/api/v1/alerts").body().contains("redis_down"));
+        try (Browser.Tab tab = Browser.open(tocsin.url() + "/#/checks")) {
+            var row = tab.page().locator(".check-table tbody tr");
+            assertThat(row).containsText("Program down");
+            assertThat(row).containsText("Redis is down");
+            assertThat(row.locator(".icon.tone-ok")).hasCount(0);
+
+            up.set(1);
+            await().until(() -> !tocsin.http().get("/api/v1/alerts").body().contains("redis_down"));
+            assertThat(row.locator(".icon.tone-ok")).hasCount(1);
+        } finally {
+            exporter.stop(0);
         }
     }
 
