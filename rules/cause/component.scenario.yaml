@@ -16,6 +16,31 @@ cases:
   - at: 2m
     expect:
       notifications: [{receiver: log, subject: "shop/plugin:mail"}, {receiver: slack, subject: "shop/plugin:mail"}]
+- name: a degraded component that gets worse is not called normal, and has no reminders of its own
+  timeline:
+  - at: 0s
+    send: {type: component_health, node: n1, component: store, status: degraded, ttl: 2h}
+  - at: 70s
+    send: {type: component_health, node: n1, component: store, status: unhealthy, ttl: 2h}
+  - at: 80s
+    ack: {alert_type: component_unhealthy, by: ann}
+    expect:
+      notifications:
+      - {receiver: log, alert_type: component_degraded, change: fired}
+      - {receiver: slack, alert_type: component_degraded, change: fired}
+      - {receiver: log, alert_type: component_unhealthy, change: fired}
+      - {receiver: slack, alert_type: component_unhealthy, change: fired}
+      - {receiver: pagerduty, change: fired}
+      - {receiver: log, change: acknowledged}
+      - {receiver: slack, change: acknowledged}
+      - {receiver: pagerduty, change: acknowledged}
+  - at: 1h
+    expect: {notifications: [], escalations: []}
+  - at: 61m
+    send: {type: component_health, node: n1, component: store, status: healthy, ttl: 2h}
+  - at: 63m
+    expect:
+      alerts: [{alert_type: component_degraded, state: resolved}, {alert_type: component_unhealthy, state: resolved}]
 - name: a probe that passes does not fire
   timeline:
   - at: 0s

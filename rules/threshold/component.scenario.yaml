@@ -26,6 +26,22 @@ cases:
   - at: 101s
     expect:
       alerts: [{alert_type: component_degraded, node: n1, state: resolved}]
+- name: a degraded component that recovers briefly and then fails is not back to normal
+  timeline:
+  - at: 0s
+    send: {type: component_health, node: n1, component: store, status: degraded, ttl: 1h}
+  - at: 70s
+    send: {type: component_health, node: n1, component: store, status: healthy, ttl: 1h}
+  - at: 80s
+    send: {type: component_health, node: n1, component: store, status: unhealthy, ttl: 1h}
+  - at: 3m
+    expect:
+      alerts: [{alert_type: component_degraded, state: firing}, {alert_type: component_unhealthy, state: firing}]
+  - at: 4m
+    send: {type: component_health, node: n1, component: store, status: healthy, ttl: 1h}
+  - at: 5m
+    expect:
+      alerts: [{alert_type: component_degraded, state: resolved}, {alert_type: component_unhealthy, state: resolved}]
 - name: two stores of one component are two alerts
   timeline:
   - at: 0s

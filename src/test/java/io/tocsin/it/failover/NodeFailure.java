@@ -40,7 +40,10 @@ enum NodeFailure {
         @Override
         Map<String, String> alerts(Map<String, String> before, String value) {
             return switch (value) {
-                case "unhealthy" -> Map.of("component_unhealthy", "critical");
+                case "unhealthy" ->
+                    before.containsKey("component_degraded")
+                            ? Map.of("component_unhealthy", "critical", "component_degraded", "warning")
+                            : Map.of("component_unhealthy", "critical");
                 case "degraded" -> Map.of("component_degraded", "warning");
                 default -> Map.of();
             };
