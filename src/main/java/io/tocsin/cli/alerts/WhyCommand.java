@@ -227,7 +227,7 @@ public final class WhyCommand extends RemoteCommand {
                 return lines(fact.get("statistics"), value, limit);
             }
             if (Json.text(fact, "type").equals("value")) {
-                return List.of(ansi.cyan("counted") + "  " + Json.text(fact, "text"));
+                return List.of(ansi.cyan(fact.has("event") ? matched : "counted") + "  " + Json.text(fact, "text"));
             }
             if (!fact.isObject()) {
                 return List.of(
