@@ -6,6 +6,7 @@ import com.hazelcast.logging.LogEvent;
 import com.hazelcast.logging.LoggerFactorySupport;
 import com.hazelcast.logging.Slf4jFactory;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
+import com.hazelcast.spi.exception.ResponseAlreadySentException;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Text;
 import io.tocsin.platform.log.LogFamily;
@@ -64,11 +65,20 @@ public final class HazelcastLog extends LoggerFactorySupport {
 
         @Override
         public void log(Level level, String message, Throwable thrown) {
-            if (level.intValue() < Level.WARNING.intValue()) {
+            if (isSecondResponse(thrown)) {
+                // an operation that waited for a member has ended twice when that member died; its caller has the first
+                // response
+                delegate.log(Level.FINE, message, thrown);
+            } else if (level.intValue() < Level.WARNING.intValue()) {
                 delegate.log(level, message, thrown);
             } else if (delegate.isLoggable(level)) {
                 warn(level, OWN_PREFIX.matcher(String.valueOf(message)).replaceFirst(""), thrown);
             }
+        }
+
+        private static boolean isSecondResponse(Throwable thrown) {
+            return thrown instanceof ResponseAlreadySentException
+                    || thrown != null && thrown.getCause() instanceof ResponseAlreadySentException;
         }
 
         private void warn(Level level, String message, Throwable thrown) {

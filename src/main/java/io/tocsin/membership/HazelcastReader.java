@@ -97,7 +97,8 @@ public final class HazelcastReader {
             return clusters;
         }
         List<Topology> all = new ArrayList<>(clusters);
-        all.add(new Topology(MEMBERS_CLUSTER, members, members.size() / 2 + 1));
+        // half of the members are enough, as the database decides who works; only a minority judges no missing data
+        all.add(new Topology(MEMBERS_CLUSTER, members, (members.size() + 1) / 2));
         return all;
     }
 }

@@ -83,18 +83,28 @@ final class MemberReadings {
         if (!cutOff) {
             for (MemberView one : withConfiguredNodes(view.departed())) {
                 if (reported.add(one.node()) && !justLost(one, now)) {
-                    readings.add(health(one, departedStatus(one, now), now));
+                    readings.add(withMembersLeft(health(one, departedStatus(one, now), now), view));
                     differences(one, readings, now);
                 }
             }
             for (String node : configuredMembers.nodes()) {
                 Duration grace = seen.isBeingSetUp(node) ? SET_UP_GRACE : JOIN_GRACE;
                 if (!reported.contains(node) && begun.plus(grace).isBefore(now)) {
-                    readings.add(missing(node, now));
+                    readings.add(withMembersLeft(missing(node, now), view));
                 }
             }
         }
         return readings;
+    }
+
+    /** Adds how many members run, which the alert about a lost one says. */
+    private static ComponentHealth withMembersLeft(ComponentHealth gone, MemberTable.View view) {
+        Map<String, Object> details = new LinkedHashMap<>(gone.details());
+        long running = view.members().stream()
+                .filter(one -> one.state() != MemberState.STARTING)
+                .count();
+        details.put("members_left", Math.max(1, running));
+        return health(gone.node(), gone.status(), details, gone.timestamp());
     }
 
     private List<MemberView> withConfiguredNodes(List<MemberView> members) {

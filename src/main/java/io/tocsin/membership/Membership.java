@@ -469,11 +469,15 @@ public final class Membership {
 
         @Override
         public void memberRemoved(MembershipEvent event) {
+            // applications do none of Tocsin's work
+            long left = event.getMembers().stream()
+                    .filter(member -> member.getAttribute(MemberAnnouncer.VERSION) != null)
+                    .count();
             log.warn(
                     LogFamily.FAILURE,
-                    "💀 {} left the cluster: {} remain",
+                    "💀 {} left the cluster, which goes on with {} of Tocsin",
                     Membership.place(event.getMember()),
-                    event.getMembers().size());
+                    Text.counted(left, "member"));
         }
     }
 

@@ -227,6 +227,10 @@ public final class Rules {
 
     /** That a component is unhealthy, and why. Of a probed page: {@code shop is down: status 502 from https://shop.example.org}. */
     public static String saysUnhealthy(ComponentHealth component) {
+        if (component.cluster().equals("tocsin") && component.details().get("members_left") instanceof Number left) {
+            return "this member of Tocsin is lost; " + (left.intValue() == 1 ? "one is" : left.intValue() + " are")
+                    + " left, and alerting goes on";
+        }
         if (pageFailure(component).isEmpty()) {
             return component.component() + " is unhealthy" + probeError(component);
         }

@@ -357,6 +357,11 @@ class ConfigLoaderTest {
         Map<String, String> two = Map.of("hazelcast.members", "a:1,b:2,c:3");
         assertThat(load(null, two, Map.of()).settings().clusters())
                 .containsExactly(new Topology("tocsin", List.of("a:1", "b:2", "c:3"), 2));
+        assertThat(load(null, Map.of("hazelcast.members", "a:1,b:2"), Map.of())
+                        .settings()
+                        .clusters())
+                .as("one of two members is enough")
+                .containsExactly(new Topology("tocsin", List.of("a:1", "b:2"), 1));
         assertThat(load(null, Map.of(), Map.of()).settings().clusters())
                 .as("a single member needs no quorum")
                 .isEmpty();

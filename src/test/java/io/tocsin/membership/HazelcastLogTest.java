@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hazelcast.logging.AbstractLogger;
 import com.hazelcast.logging.LogEvent;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
+import com.hazelcast.spi.exception.ResponseAlreadySentException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ class HazelcastLogTest {
     private final AtomicLong nanos = new AtomicLong();
     private final HazelcastLog.LogThrottle throttle = new HazelcastLog.LogThrottle(nanos::get);
     private final List<String> lines = new ArrayList<>();
+    private final List<Level> levels = new ArrayList<>();
     private final HazelcastLog.ThrottledLogger log =
             new HazelcastLog.ThrottledLogger("com.hazelcast.OperationExecutorImpl", new RecordingLogger(), throttle);
 
@@ -39,6 +41,12 @@ class HazelcastLogTest {
     }
 
     @Test
+    void secondResponseToAnOperationIsNoError() {
+        log.severe("Response already sent for callback", new ResponseAlreadySentException("NormalResponse"));
+        assertThat(levels).containsExactly(Level.FINE);
+    }
+
+    @Test
     void unreadableMessagesAreLoggedOnceWithoutAStackTrace() {
         for (int i = 0; i < 10; i++) {
             log.severe(
@@ -57,6 +65,7 @@ class HazelcastLogTest {
 
         @Override
         public void log(Level level, String message, Throwable thrown) {
+            levels.add(level);
             lines.add(message);
         }
 

@@ -10,6 +10,7 @@ import io.tocsin.membership.MemberTable.View;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Metric;
+import io.tocsin.model.Rules;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -90,6 +91,19 @@ class MemberReadingsTest {
         assertThat(health(configured(), view(A))).containsOnlyKeys(A);
         now = START.plusSeconds(61);
         assertThat(health(configured(), view(A))).containsEntry(B, UNHEALTHY);
+    }
+
+    @Test
+    void alertAboutALostMemberSaysThatOneIsLeft() {
+        announce(A, MemberState.READY);
+        announce(B, MemberState.READY);
+        view(A, B);
+        view(A);
+        now = START.plus(MemberReadings.LOSS_DOUBT);
+        assertThat(configured().of(view(A), false, now))
+                .filteredOn(one -> one instanceof ComponentHealth health && health.status() == UNHEALTHY)
+                .extracting(one -> one.node() + ": " + Rules.saysUnhealthy((ComponentHealth) one))
+                .containsExactly(B + ": this member of Tocsin is lost; one is left, and alerting goes on");
     }
 
     @Test

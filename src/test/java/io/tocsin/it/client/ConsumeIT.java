@@ -107,7 +107,8 @@ class ConsumeIT {
                     .as("what its end makes the appliance say")
                     .singleElement()
                     .asString()
-                    .contains("💀 127.0.0.1:" + shop.port() + " left the cluster: 1 remain");
+                    .contains(
+                            "💀 127.0.0.1:" + shop.port() + " left the cluster, which goes on with 1 member of Tocsin");
             assertThat(tocsin.ready()).isTrue();
             assertThat(owners()).containsOnly("127.0.0.1:" + tocsin.busPort());
         }
