@@ -10,6 +10,8 @@ import io.tocsin.bus.TelemetryJson.Format;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.model.Limit;
+import io.tocsin.model.Text;
+import io.tocsin.platform.clock.TokenBucket;
 import io.tocsin.platform.log.LogFamily;
 import io.tocsin.serve.HttpFault;
 import io.vertx.core.Future;
@@ -20,6 +22,8 @@ import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,9 +40,13 @@ public final class BusIntakeVerticle extends VerticleBase {
     private static final int LONGEST = 4 * 1024 * 1024;
 
     private static final int BROKEN = 500;
+    private static final int LINES_AT_ONCE = 5;
+    private static final int LONGEST_REASON = 300;
 
     private final Limits limits;
     private final CollectorContext collector;
+    private final TokenBucket lines = new TokenBucket(LINES_AT_ONCE, 1, Duration.ofMinutes(1));
+    private long unlogged;
     private TelemetryIntake intake;
     private MessageConsumer<Object> consumer;
 
@@ -66,7 +74,36 @@ public final class BusIntakeVerticle extends VerticleBase {
     private void take(Message<Object> message) {
         decode(message.body())
                 .onSuccess(decoded -> message.reply(decoded.toJson()))
-                .onFailure(cause -> failed(message, cause));
+                .onFailure(cause -> failed(message, cause))
+                .onComplete(result -> {
+                    if (message.replyAddress() == null) {
+                        logLoss(result.result(), result.cause());
+                    }
+                });
+    }
+
+    /** A sender that has asked for no reply can learn only from the log what was refused. The intake has counted it. */
+    private synchronized void logLoss(Decoded decoded, Throwable failure) {
+        if (failure == null && decoded.rejected().isEmpty()) {
+            return;
+        }
+        int lost = failure == null ? decoded.rejected().size() : 1;
+        Instant now = collector.now();
+        if (lines.room(now) <= 0) {
+            unlogged += lost;
+            return;
+        }
+        lines.take(now);
+        long others = unlogged + lost - 1;
+        unlogged = 0;
+        log.warn(
+                LogFamily.FAILURE,
+                "⚠️ refused what was sent to {} without asking for a reply: {}{}",
+                Address.TELEMETRY,
+                failure == null
+                        ? decoded.rejected().getFirst().error()
+                        : Text.clean(Text.cut(failure.getMessage(), LONGEST_REASON)),
+                others == 0 ? "" : " (and " + others + " more since the last such line)");
     }
 
     private Future<Decoded> decode(Object body) {

@@ -11,6 +11,7 @@ import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Telemetry;
+import io.tocsin.notify.LogCapture;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;
@@ -61,6 +62,29 @@ class BusIntakeVerticleTest {
         assertThat(rejected.getJsonObject(0).getInteger("index")).isEqualTo(1);
         assertThat(rejected.getJsonObject(1).getInteger("index")).isEqualTo(2);
         assertThat(rejected.getJsonObject(1).getString("error")).contains("nonsense");
+    }
+
+    @Test
+    void invalidReadingsWithoutAReplyAreAllCountedAndTheFirstAreLogged() throws Exception {
+        try (LogCapture log = LogCapture.of(vertx)) {
+            send(good().put("type", "answered"));
+            vertx.eventBus().send(Address.TELEMETRY, good());
+            vertx.eventBus().send(Address.TELEMETRY, "{");
+            for (int i = 0; i < 100; i++) {
+                vertx.eventBus().publish(Address.TELEMETRY, good().put("type", "nonsense"));
+            }
+            send(good());
+
+            assertThat(clusterRouter.count("tocsin_collect_rejected_total", "source", "bus", "reason", "invalid"))
+                    .isEqualTo(101);
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("without asking for a reply"))
+                    .hasSize(5)
+                    .noneMatch(line -> line.contains("answered"))
+                    .last()
+                    .asString()
+                    .contains("type", "nonsense");
+        }
     }
 
     @Test
