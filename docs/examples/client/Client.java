@@ -6,6 +6,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.Head;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -35,10 +36,16 @@ public final class Client {
         }
     }
 
-    static TocsinClient joinWithKey() {
+    /** The application's ticket system. */
+    interface Tickets {
+        Future<String> save(JsonObject notification);
+    }
+
+    static TocsinClient joinWithKey(Tickets tickets) {
         TocsinClient tocsin = TocsinClient.builder("10.0.0.1:5701")
                 .keyFile(Path.of("secrets/members.pem"))
                 .onAlert(alert -> System.out.println(alert.getString("state") + " " + alert.getString("message")))
+                .receiver("acme.tickets", notification -> tickets.save(notification))
                 .join();
         return tocsin;
     }

@@ -241,6 +241,7 @@ public final class ApiVerticle extends VerticleBase {
         routes.add(new AlertRoutes(ports.monitor().queries(), reads, sources.history()).routes());
         NoteRoutes noteRoutes = new NoteRoutes(reads, sources.history(), notes, sources.clock());
         routes.add(noteRoutes.routes());
+        noteRoutes.serve(vertx);
         routes.add(new RunbookRoutes(reads, sources.history(), runbooks).routes());
         routes.add(new ManualRoutes(reads).routes());
         routes.add(new WhyRoutes(ports.monitor().queries(), ports.replays(), reads, sources.history(), sources.clock())

@@ -43,6 +43,11 @@ final class BodyFields {
         return new BodyFields(json, keys);
     }
 
+    /** The fields of a command on the event bus, whose keys are checked already. */
+    static BodyFields of(JsonObject json, CommandKeys keys) {
+        return new BodyFields(json, keys);
+    }
+
     /** The same for a log-in and for the format of another program: unknown keys are ignored without a word. */
     static BodyFields lenient(RoutingContext ctx, String example) {
         return new BodyFields(object(ctx, example), CommandKeys.of());

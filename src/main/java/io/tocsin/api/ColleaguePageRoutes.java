@@ -6,7 +6,6 @@ import io.tocsin.model.PageAlert;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.CommandReader;
 import io.tocsin.monitor.port.Commands;
-import io.tocsin.platform.secret.Tokens;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.CommandKeys;
 import io.tocsin.serve.HttpFault;
@@ -21,7 +20,6 @@ import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +28,8 @@ import java.util.stream.Collectors;
 
 /** Pages a rota or a person for a colleague, and says what has become of such a page. */
 final class ColleaguePageRoutes {
-    private static final CommandKeys KEYS = CommandKeys.of("to", "message", "requested_by");
     private static final String EXAMPLE =
             "{\"to\": \"oncall\", \"message\": \"Customers cannot pay\", \"requested_by\": \"sam\"}";
-    private static final int REQUEST_ID_BYTES = 6;
     private static final int MAX_ID_LENGTH = 64;
 
     private final Commands commands;
@@ -55,24 +51,17 @@ final class ColleaguePageRoutes {
     }
 
     private void page(RoutingContext ctx) {
-        BodyFields fields = BodyFields.of(ctx, KEYS, EXAMPLE);
+        BodyFields fields = BodyFields.of(ctx, CommandKeys.PAGE, EXAMPLE);
         Caller caller = Caller.of(ctx);
         String by = caller.actorIn(fields, "requested_by");
         String to = fields.required("to", CommandReader.MAX_NAME).strip();
         caller.auditDetails(to, caller.detail());
-        // people paste from tickets and chats, and the message of an alert is one line
-        String message = fields.lines("message", PageAlert.LONGEST_TEXT)
-                .replaceAll("(?U)\\s+", " ")
-                .strip();
-        String requestId = HexFormat.of().formatHex(Tokens.random(REQUEST_ID_BYTES));
-        Responses.send(
-                ctx,
-                commands.execute(new Command.Page(requestId, to, message, by)).map(paged -> {
-                    caller.auditDetails(
-                            paged.getString("alert_id"),
-                            "to " + to + (caller.detail() == null ? "" : "; " + caller.detail()));
-                    return paged;
-                }));
+        String message = fields.lines("message", PageAlert.LONGEST_TEXT);
+        Responses.send(ctx, commands.execute(Command.Page.of(to, message, by)).map(paged -> {
+            caller.auditDetails(
+                    paged.getString("alert_id"), "to " + to + (caller.detail() == null ? "" : "; " + caller.detail()));
+            return paged;
+        }));
     }
 
     private void show(RoutingContext ctx) {

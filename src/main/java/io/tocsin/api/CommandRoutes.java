@@ -1,8 +1,8 @@
 package io.tocsin.api;
 
 import io.tocsin.model.Ack;
-import io.tocsin.model.Limit;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.CommandReader;
 import io.tocsin.monitor.port.Commands;
 import io.tocsin.notify.Answer;
 import io.tocsin.serve.Access;
@@ -25,9 +25,6 @@ import java.util.function.Function;
 final class CommandRoutes {
 
     private static final int MAX_NAME_LENGTH = 256;
-
-    @Limit("characters of the message of an acknowledgement")
-    private static final int MAX_MESSAGE_LENGTH = 4096;
 
     private final Commands commands;
     private final NoteRoutes notes;
@@ -71,7 +68,7 @@ final class CommandRoutes {
     /** Checks the request to acknowledge, and returns what carries it out for the id of an alert. */
     static Function<String, Future<JsonObject>> acknowledgement(
             RoutingContext ctx, BodyFields fields, Commands commands, NoteRoutes notes) {
-        String message = fields.optional("message", MAX_MESSAGE_LENGTH);
+        String message = fields.optional("message", CommandReader.MAX_MESSAGE);
         String by = Caller.of(ctx).actorIn(fields, "acknowledged_by");
         String written = fields.optional("for", MAX_NAME_LENGTH);
         Duration lasts = Ack.FOREVER.equals(written) ? null : fields.duration("for");
@@ -89,7 +86,7 @@ final class CommandRoutes {
     private void unack(RoutingContext ctx) {
         BodyFields fields = BodyFields.of(
                 ctx, CommandKeys.UNACK, "{\"requested_by\": \"ann\", \"message\": \"pressed by mistake\"}");
-        String message = fields.optional("message", MAX_MESSAGE_LENGTH);
+        String message = fields.optional("message", CommandReader.MAX_MESSAGE);
         String givenBy = fields.optional("given_by", MAX_NAME_LENGTH);
         send(ctx, new Command.Withdraw(id(ctx), Caller.of(ctx).actorIn(fields, "requested_by"), message, givenBy));
     }
@@ -120,7 +117,7 @@ final class CommandRoutes {
         Node node = Node.of(ctx);
         BodyFields fields =
                 BodyFields.of(ctx, CommandKeys.FORGET, "{\"forgotten_by\": \"ann\", \"message\": \"replaced\"}");
-        String reason = fields.optional("message", MAX_MESSAGE_LENGTH);
+        String reason = fields.optional("message", CommandReader.MAX_MESSAGE);
         send(ctx, new Command.Forget(node.cluster, node.name, Caller.of(ctx).actorIn(fields, "forgotten_by"), reason));
     }
 
@@ -137,7 +134,7 @@ final class CommandRoutes {
     private void handsOff(RoutingContext ctx, BiFunction<String, String, Command> command) {
         BodyFields fields =
                 BodyFields.of(ctx, CommandKeys.HANDS_OFF, "{\"requested_by\": \"ann\", \"message\": \"repairing it\"}");
-        String reason = fields.optional("message", MAX_MESSAGE_LENGTH);
+        String reason = fields.optional("message", CommandReader.MAX_MESSAGE);
         send(ctx, command.apply(Caller.of(ctx).actorIn(fields, "requested_by"), reason));
     }
 

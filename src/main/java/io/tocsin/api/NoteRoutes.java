@@ -1,5 +1,8 @@
 package io.tocsin.api;
 
+import static io.tocsin.monitor.port.CommandReader.MAX_NAME;
+
+import io.tocsin.bus.Address;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Limit;
@@ -7,6 +10,7 @@ import io.tocsin.monitor.port.Command;
 import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.platform.secret.Tokens;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.BusCommand;
 import io.tocsin.serve.CommandKeys;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
@@ -16,6 +20,7 @@ import io.tocsin.store.History;
 import io.tocsin.store.kept.Note;
 import io.tocsin.store.kept.NoteStore;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Clock;
@@ -24,6 +29,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /** Adds, lists and deletes the notes on alerts, with their verdicts. */
 final class NoteRoutes {
@@ -62,26 +68,45 @@ final class NoteRoutes {
                         .audited("delete_note"));
     }
 
+    /** Takes the same commands from applications on the event bus, who may delete only the notes with their name. */
+    void serve(Vertx vertx) {
+        new BusCommand(Address.COMMAND_NOTE, "note", "created_by", KEYS.with("alert_id")::check).serve(vertx, body -> {
+            BodyFields fields = BodyFields.of(body, KEYS);
+            return add(fields.required("alert_id", MAX_WORD_LENGTH), fields.required("created_by", MAX_NAME), fields)
+                    .map(NoteRoutes::json);
+        });
+        CommandKeys deletion = CommandKeys.of("note_id", "deleted_by");
+        new BusCommand(Address.COMMAND_DELETE_NOTE, "delete_note", "deleted_by", deletion::check).serve(vertx, body -> {
+            BodyFields fields = BodyFields.of(body, deletion);
+            return delete(fields.required("note_id", MAX_WORD_LENGTH), fields.required("deleted_by", MAX_NAME)::equals)
+                    .map(NoteRoutes::json);
+        });
+    }
+
+    private static JsonObject json(Note note) {
+        return JsonBinder.toJson(NoteResponse.of(note));
+    }
+
     private void add(RoutingContext ctx) {
         String alertId = RequestParameters.path(ctx, "id", "alert", MAX_WORD_LENGTH);
         BodyFields fields = BodyFields.of(ctx, KEYS, EXAMPLE);
         Caller caller = Caller.of(ctx);
-        String author = caller.actorIn(fields, "created_by");
+        Responses.send(
+                ctx, add(alertId, caller.actorIn(fields, "created_by"), fields).map(stored -> audited(caller, stored)));
+    }
+
+    private Future<Note> add(String alertId, String author, BodyFields fields) {
         String message = fields.lines("message", MAX_MESSAGE_LENGTH);
         Note.Verdict verdict = verdict(fields.optional("verdict", MAX_WORD_LENGTH));
         if (message.isEmpty() && verdict == null) {
             throw HttpFault.invalid("message: is missing or blank; a note needs a message, a verdict or both");
         }
-        Responses.send(
-                ctx,
-                reads.read(() -> fired(alertId))
-                        .compose(alert -> store(ctx, alert, author, verdict, message))
-                        .map(stored -> audited(caller, stored)));
+        return reads.read(() -> fired(alertId)).compose(alert -> store(alert, author, verdict, message));
     }
 
-    private Future<Note> store(RoutingContext ctx, Alert alert, String author, Note.Verdict verdict, String message) {
+    private Future<Note> store(Alert alert, String author, Note.Verdict verdict, String message) {
         String id = HexFormat.of().formatHex(Tokens.random(ID_BYTES));
-        return written(ctx, notes.add(new Note(id, alert.id(), alert.key(), clock.instant(), author, verdict, message)))
+        return written(notes.add(new Note(id, alert.id(), alert.key(), clock.instant(), author, verdict, message)))
                 .map(stored -> stored.orElseThrow(NoteRoutes::tooMany));
     }
 
@@ -96,7 +121,7 @@ final class NoteRoutes {
         if (!late || ack.message().isBlank() || ack.message().equals(reply.getString("ack_message"))) {
             return Future.succeededFuture(reply);
         }
-        return store(ctx, AlertJson.decode(reply), ack.by(), null, ack.message().strip())
+        return store(AlertJson.decode(reply), ack.by(), null, ack.message().strip())
                 .map(reply)
                 .recover(failure -> {
                     HttpFault why = Responses.fault(ctx, failure);
@@ -133,21 +158,22 @@ final class NoteRoutes {
     private void delete(RoutingContext ctx) {
         String id = Caller.endedId(ctx, "deleted_by", "note");
         Caller caller = Caller.of(ctx);
-        Responses.send(
-                ctx,
-                reads.read(() -> notes.find(id))
-                        .map(found -> found.orElseThrow(() -> HttpFault.notFound(
-                                "there is no note " + HttpFault.quoted(id) + "; GET /api/v1/notes lists them")))
-                        .compose(note -> {
-                            if (!caller.identity().role().grants(Access.ADMIN)
-                                    && !note.author().equals(caller.identity().name())) {
-                                throw new HttpFault(
-                                        403,
-                                        "the note is by " + note.author()
-                                                + "; only its author or an admin may delete it");
-                            }
-                            return written(ctx, notes.remove(id)).map(gone -> audited(caller, note));
-                        }));
+        Predicate<String> mayDeleteOf = author -> caller.identity().role().grants(Access.ADMIN)
+                || author.equals(caller.identity().name());
+        Responses.send(ctx, delete(id, mayDeleteOf).map(note -> audited(caller, note)));
+    }
+
+    private Future<Note> delete(String id, Predicate<String> mayDeleteOf) {
+        return reads.read(() -> notes.find(id))
+                .map(found -> found.orElseThrow(() -> HttpFault.notFound(
+                        "there is no note " + HttpFault.quoted(id) + "; GET /api/v1/notes lists them")))
+                .compose(note -> {
+                    if (!mayDeleteOf.test(note.author())) {
+                        throw new HttpFault(
+                                403, "the note is by " + note.author() + "; only its author or an admin may delete it");
+                    }
+                    return written(notes.remove(id)).map(note);
+                });
     }
 
     /** The audit log does not get the text, so that a password that was pasted by mistake can be deleted. */
@@ -160,8 +186,8 @@ final class NoteRoutes {
         return NoteResponse.of(note);
     }
 
-    private static <T> Future<T> written(RoutingContext ctx, CompletionStage<T> write) {
-        return Future.fromCompletionStage(write, ctx.vertx().getOrCreateContext());
+    private static <T> Future<T> written(CompletionStage<T> write) {
+        return Future.fromCompletionStage(write, Vertx.currentContext());
     }
 
     private void ofAlert(RoutingContext ctx) {

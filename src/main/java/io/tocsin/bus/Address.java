@@ -1,6 +1,9 @@
 package io.tocsin.bus;
 
+import io.tocsin.model.Text;
 import io.vertx.core.eventbus.DeliveryOptions;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Every event bus address: publisher, consumer, kind of message, body. Bodies on public addresses are JSON, so
@@ -11,6 +14,25 @@ public final class Address {
     public static final DeliveryOptions LOCAL = new DeliveryOptions().setLocalOnly(true);
 
     private Address() {}
+
+    /** Whether only Tocsin may listen at an address. A second consumer there would get every other request that is meant for Tocsin. */
+    public static boolean isReserved(String address) {
+        return address.equals(TELEMETRY)
+                || Stream.of("tocsin.command.", "tocsin.query.", MEMBER, "tocsin.local.")
+                        .anyMatch(address::startsWith);
+    }
+
+    /** Why notifications cannot be sent to an address; empty if they can. */
+    public static Optional<String> mistakeForReceiver(String address) {
+        String advice = "; choose one such as acme.tickets";
+        if (Stream.of("tocsin.", "__tocsin.", "__vertx.").anyMatch(address::startsWith)) {
+            return Optional.of(Text.quoted(address, 80) + " is one of Tocsin's own addresses" + advice);
+        }
+        return address.matches("(?U)\\p{Graph}{1,256}")
+                ? Optional.empty()
+                : Optional.of(
+                        "found " + Text.quoted(address, 80) + "; allowed: 1 to 256 characters without spaces" + advice);
+    }
 
     // Public: any Vert.x application in the Hazelcast cluster can use these.
 
@@ -63,10 +85,31 @@ public final class Address {
     public static final String ALERT_ESCALATION = "tocsin.alerts.escalation";
 
     /**
-     * Anyone → owner, request. {@code {alert_id, acknowledged_by, message?, for?}}, checked as {@code CommandKeys} says;
-     * reply: the alert, or a failure with the reason.
+     * Anyone → owner, request. {@code {alert_id, acknowledged_by, message?, for?, extend?}}, checked as {@code CommandKeys}
+     * says; reply: the alert, or a failure with the reason.
      */
     public static final String COMMAND_ACK = "tocsin.command.ack";
+
+    /** Anyone → owner, request. {@code {alert_id, requested_by, message?, given_by?}}: withdraws an acknowledgement; reply: the alert. */
+    public static final String COMMAND_UNACK = "tocsin.command.unack";
+
+    /** Anyone → owner, request. {@code {alert_id, requested_by, to?}}: escalates at once; reply: the alert. */
+    public static final String COMMAND_ESCALATE = "tocsin.command.escalate";
+
+    /** Anyone → owner, request. {@code {alert_id or node, cluster?, requested_by, message?}}: stops recovery actions. */
+    public static final String COMMAND_HANDS_OFF = "tocsin.command.hands_off";
+
+    /** Anyone → owner, request. {@code {node, cluster?, forgotten_by, message?}}; reply {@code {cluster, node, resolved}}. */
+    public static final String COMMAND_FORGET = "tocsin.command.forget";
+
+    /** Anyone → owner, request. {@code {to, message, requested_by}}: pages a rota or a person; the reply has the {@code alert_id}. */
+    public static final String COMMAND_PAGE = "tocsin.command.page";
+
+    /** Anyone → any member, request. {@code {alert_id, created_by, message?, verdict?}}; reply: the note. */
+    public static final String COMMAND_NOTE = "tocsin.command.note";
+
+    /** Anyone → any member, request. {@code {note_id, deleted_by}}; reply: the note. */
+    public static final String COMMAND_DELETE_NOTE = "tocsin.command.delete_note";
 
     /** Anyone → owner, request. {@code {alert_id, resolved_by}}; reply: the alert, or a failure with the reason. */
     public static final String COMMAND_RESOLVE = "tocsin.command.resolve";
@@ -76,6 +119,9 @@ public final class Address {
      * silence, or a failure with the reason.
      */
     public static final String COMMAND_SILENCE = "tocsin.command.silence";
+
+    /** Anyone → any member, request. {@code {silence_id, created_by, extend?}} with the keys that change; reply: the silence. */
+    public static final String COMMAND_EDIT_SILENCE = "tocsin.command.edit_silence";
 
     /** Anyone → any member, request. {@code {silence_id, expired_by}}: ends a silence; reply: the silence, or a failure. */
     public static final String COMMAND_EXPIRE_SILENCE = "tocsin.command.expire_silence";

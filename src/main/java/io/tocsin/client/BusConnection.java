@@ -18,6 +18,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
@@ -29,6 +30,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +52,7 @@ final class BusConnection {
     /** Above the ports of members, which may start later on the same host. */
     private static final int FIRST_PORT = 5710;
 
+    private static final int HANDLER_FAILED = 500;
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
 
@@ -67,9 +70,12 @@ final class BusConnection {
      * Joins and subscribes. Blocks.
      *
      * @param subscriptions their handlers are called on the event loop of the connection
+     * @param services likewise; their results may complete on any thread
      * @throws IOException if that is not possible at present; the message is for people
      */
-    static BusConnection open(JoinSettings settings, List<Handlers.Subscription> subscriptions) throws IOException {
+    static BusConnection open(
+            JoinSettings settings, List<Handlers.Subscription> subscriptions, List<Handlers.Service> services)
+            throws IOException {
         // read for each join, so that an application which a new key has locked out returns once its file is replaced
         MemberKey key = settings.keyFile() == null ? null : MemberKey.read(settings.keyFile());
         MemberProbe.Reached reached = MemberProbe.reach(settings.members(), key);
@@ -96,6 +102,9 @@ final class BusConnection {
                     .forEach(member ->
                             config.getNetworkConfig().getJoin().getTcpIpConfig().addMember(member.toString()));
             connection.startBus(settings, host, key, subscriptions);
+            for (Handlers.Service one : services) {
+                connection.serve(one);
+            }
             return connection;
         } catch (ExecutionException | TimeoutException | RuntimeException | LinkageError failure) {
             if (connection != null) {
@@ -150,6 +159,21 @@ final class BusConnection {
                     registered(vertx.eventBus().consumer(one.address(), message -> handler.accept(message.body()))),
                     START_LIMIT);
         }
+    }
+
+    private void serve(Handlers.Service service) throws ExecutionException, TimeoutException {
+        Handler<Message<Object>> handler = request -> service.handler()
+                .apply(request.body())
+                // on the connection's context, for the same reason as a request
+                .whenComplete((reply, failure) -> context.runOnContext(now -> {
+                    if (failure == null) {
+                        request.reply(reply);
+                    } else {
+                        request.fail(
+                                HANDLER_FAILED, Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+                    }
+                }));
+        await(registered(vertx.eventBus().consumer(service.address(), handler)), START_LIMIT);
     }
 
     /** Completes when the cluster has the subscription. Vert.x 4 has no {@code completion()}, but takes a handler. */

@@ -1,6 +1,7 @@
 package io.tocsin.client;
 
 import io.tocsin.bus.Address;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -9,11 +10,13 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /** Opens a connection, watches it, and opens another one when it is lost, on a thread of its own and until it is closed. */
 final class Reconnector {
@@ -74,7 +77,7 @@ final class Reconnector {
             Duration retry = Duration.ZERO;
             while (!closesWithin(retry)) {
                 try {
-                    use(BusConnection.open(settings, subscriptions()));
+                    use(BusConnection.open(settings, subscriptions(), receivers()));
                     retry = FIRST_RETRY;
                 } catch (IOException | RuntimeException | LinkageError failure) {
                     warn(failure instanceof IOException ? failure.getMessage() : failure.toString());
@@ -117,6 +120,34 @@ final class Reconnector {
             }));
         }
         return all;
+    }
+
+    private List<Handlers.Service> receivers() {
+        return handlers.receivers().entrySet().stream()
+                .map(one -> new Handlers.Service(one.getKey(), body -> notified(one.getValue(), body)))
+                .toList();
+    }
+
+    /** The reply to a notification. Of the handler's result it has only a text, as Tocsin cannot read the application's classes. */
+    private CompletableFuture<String> notified(Function<JsonObject, Future<?>> handler, Object notification) {
+        if (!queue.admit()) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("too many messages wait for the application's handlers"));
+        }
+        CompletableFuture<String> reply = new CompletableFuture<>();
+        queue.add(() -> {
+            try {
+                Objects.requireNonNull(
+                                handler.apply((JsonObject) notification),
+                                "the handler has returned null instead of a future")
+                        .onSuccess(result -> reply.complete(result instanceof String text ? text : null))
+                        .onFailure(reply::completeExceptionally);
+            } catch (RuntimeException | Error thrown) {
+                reply.completeExceptionally(thrown);
+                throw thrown;
+            }
+        });
+        return reply;
     }
 
     private void published(Object alert) {

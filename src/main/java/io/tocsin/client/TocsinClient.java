@@ -11,10 +11,13 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -102,6 +105,7 @@ public final class TocsinClient {
     public static final class Builder {
         private final List<MemberProbe.Place> members;
         private final List<Handlers.Subscription> subscriptions = new ArrayList<>();
+        private final Map<String, Function<JsonObject, Future<?>>> receivers = new HashMap<>();
         private String clusterName = "tocsin";
         private String host;
         private int port;
@@ -171,12 +175,34 @@ public final class TocsinClient {
          * published in between is lost.
          *
          * @param <T> the type of the bodies: a {@code JsonArray} of readings, otherwise a {@link JsonObject}
+         * @throws IllegalArgumentException if only Tocsin may listen at the address
          */
         @SuppressWarnings("unchecked")
         public <T> Builder subscribe(String address, Consumer<T> handler) {
             Objects.requireNonNull(handler, "handler");
-            subscriptions.add(new Handlers.Subscription(
-                    Objects.requireNonNull(address, "address"), body -> handler.accept((T) body)));
+            if (Address.isReserved(Objects.requireNonNull(address, "address"))) {
+                throw new IllegalArgumentException("address: only Tocsin may listen at " + address
+                        + "; subscribe to a published address, such as " + Address.ALERTS);
+            }
+            subscriptions.add(new Handlers.Subscription(address, body -> handler.accept((T) body)));
+            return this;
+        }
+
+        /**
+         * Makes the application the receiver that Tocsin's configuration names as {@code {type: bus, address: acme.tickets}}. A
+         * notification is delivered once the handler's future succeeds; a {@code String} as its result is shown in the alert's
+         * history. If the future fails, the handler throws or ten seconds pass, Tocsin sends it again with the same {@code id}.
+         *
+         * @throws IllegalArgumentException if the address is one of Tocsin's own, or has a handler already
+         */
+        public Builder receiver(String address, Function<JsonObject, Future<?>> handler) {
+            Address.mistakeForReceiver(Objects.requireNonNull(address, "address"))
+                    .ifPresent(mistake -> {
+                        throw new IllegalArgumentException("address: " + mistake);
+                    });
+            if (receivers.putIfAbsent(address, Objects.requireNonNull(handler, "handler")) != null) {
+                throw new IllegalArgumentException("address: " + address + " has a handler already; allowed: one");
+            }
             return this;
         }
 
@@ -203,7 +229,8 @@ public final class TocsinClient {
             if (keyFile != null) {
                 checkKey();
             }
-            Handlers handlers = new Handlers(onAlert, List.copyOf(subscriptions), onJoin, onLoss);
+            Handlers handlers =
+                    new Handlers(onAlert, List.copyOf(subscriptions), Map.copyOf(receivers), onJoin, onLoss);
             HandlerQueue queue = HandlerQueue.on(Vertx.currentContext());
             KnownAlerts alerts = onAlert == null
                     ? null

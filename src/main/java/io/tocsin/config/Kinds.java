@@ -11,6 +11,7 @@ import io.tocsin.collect.scrape.DnsDiscoveryKind;
 import io.tocsin.collect.scrape.FileDiscoveryKind;
 import io.tocsin.collect.scrape.HttpDiscoveryKind;
 import io.tocsin.notify.ReceiverKinds;
+import io.tocsin.notify.bus.BusKind;
 import io.tocsin.notify.log.LogKind;
 import io.tocsin.notify.mail.MailKind;
 import io.tocsin.notify.pagerduty.PagerDutyKind;
@@ -34,6 +35,7 @@ public final class Kinds {
             new SlackKind(),
             new PagerDutyKind(),
             new WebhookKind(),
+            new BusKind(),
             new WebPushKind(),
             new PhoneKind(new TwilioReader())));
 

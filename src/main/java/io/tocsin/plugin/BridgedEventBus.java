@@ -27,7 +27,6 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Field;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
@@ -48,10 +47,6 @@ final class BridgedEventBus extends EventBusImpl {
 
     /** The codecs up to this id carry JSON, texts, numbers and bytes. The others carry objects of the verticle's classes. */
     private static final int LAST_PLAIN_CODEC = 15;
-
-    /** A second consumer at one of these would get every other request that is meant for Tocsin. */
-    private static final List<String> RESERVED =
-            List.of(Address.TELEMETRY, "tocsin.command.", "tocsin.query.", "tocsin.member.", "tocsin.local.");
 
     private final String subject;
     private final Context tocsin;
@@ -122,7 +117,7 @@ final class BridgedEventBus extends EventBusImpl {
     @Override
     protected <T> void onLocalRegistration(HandlerHolder<T> holder, Completable<Void> done) {
         String address = holder.getHandler().address();
-        if (isReserved(address)) {
+        if (Address.isReserved(address)) {
             String what = "listens at " + Text.clean(Text.cut(address, 80))
                     + ", where only Tocsin may; listen at published addresses, such as " + Address.ALERTS;
             health.misuses(what);
@@ -148,10 +143,6 @@ final class BridgedEventBus extends EventBusImpl {
             twin.end();
         }
         done.succeed();
-    }
-
-    private static boolean isReserved(String address) {
-        return RESERVED.stream().anyMatch(one -> one.endsWith(".") ? address.startsWith(one) : address.equals(one));
     }
 
     @Override
@@ -188,7 +179,7 @@ final class BridgedEventBus extends EventBusImpl {
         return codec < 0
                 || codec > LAST_PLAIN_CODEC
                 || address.startsWith(REPLY)
-                || message.isSend() && handlerMap.containsKey(address) && !isReserved(address);
+                || message.isSend() && handlerMap.containsKey(address) && !Address.isReserved(address);
     }
 
     /** Completes when the message has left, or a request has its reply. */
@@ -329,7 +320,13 @@ final class BridgedEventBus extends EventBusImpl {
 
         @Override
         public void reply(Object body, DeliveryOptions options) {
-            original.reply(body, options);
+            // Tocsin logs the reason of a receiver's failure
+            original.reply(
+                    body instanceof ReplyException failure
+                            ? new ReplyException(
+                                    failure.failureType(), failure.failureCode(), health.redacted(failure.getMessage()))
+                            : body,
+                    options);
         }
 
         @Override

@@ -38,6 +38,7 @@ final class RunningVerticle {
     /** How long its {@code stop} may take. Tocsin's own stop has nine seconds in all. */
     static final Duration STOP_WITHIN = Duration.ofSeconds(2);
 
+    private static final int THROWN = 500;
     private static final Logger LOG = LoggerFactory.getLogger(RunningVerticle.class);
 
     private final PluginSettings settings;
@@ -198,6 +199,10 @@ final class RunningVerticle {
                 Context context, R response, Object message, Throwable fault, TagExtractor<R> tags) {
             if (message != null) {
                 unlessStopping(() -> health.handled(fault));
+            }
+            if (fault != null && message instanceof Message<?> request) {
+                // its sender would otherwise wait for the time-out, and never learn the reason
+                request.fail(THROWN, fault.toString());
             }
         }
     }

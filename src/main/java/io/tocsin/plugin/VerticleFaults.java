@@ -83,11 +83,17 @@ final class VerticleFaults {
         return copy;
     }
 
-    private String headline(Throwable fault) {
-        String message = fault.getMessage();
+    /** A text with stars for the secrets; null for null. */
+    String redacted(String text) {
+        String rest = text;
         for (Secret secret : hidden) {
-            message = secret.redact(message);
+            rest = secret.redact(rest);
         }
+        return rest;
+    }
+
+    private String headline(Throwable fault) {
+        String message = redacted(fault.getMessage());
         return fault.getClass().getName() + (message == null ? "" : ": " + Text.clean(Text.cut(message, LONGEST_TEXT)));
     }
 

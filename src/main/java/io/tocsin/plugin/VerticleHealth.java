@@ -95,6 +95,11 @@ final class VerticleHealth {
         }
     }
 
+    /** A text of the verticle without its secrets; null for null. */
+    String redacted(String text) {
+        return faults.redacted(text);
+    }
+
     void blocks(Thread thread, Duration limit) {
         String place = faults.place(thread.getStackTrace());
         blocking.occurs("has blocked its thread for more than " + Text.duration(limit) + place, null, 1);

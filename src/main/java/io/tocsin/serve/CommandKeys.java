@@ -37,6 +37,9 @@ public final class CommandKeys {
     /** Stops recovery actions. */
     public static final CommandKeys HANDS_OFF = of("requested_by").and("message", "reason");
 
+    /** Pages a rota or a person. */
+    public static final CommandKeys PAGE = of("to", "message", "requested_by");
+
     /** Reports a change. */
     public static final CommandKeys CHANGE = of("nodes", "message", "cluster", "reported_by");
 

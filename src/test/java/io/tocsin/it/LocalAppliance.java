@@ -48,6 +48,7 @@ public final class LocalAppliance implements AutoCloseable {
     private RunningClock time;
 
     private Clock clock = Clock.systemUTC();
+    private boolean keyed = true;
     private Path data;
     private Appliance appliance;
 
@@ -121,6 +122,12 @@ public final class LocalAppliance implements AutoCloseable {
         return this;
     }
 
+    /** Leaves out the key that a member with PostgreSQL gets otherwise. */
+    public LocalAppliance withoutKey() {
+        keyed = false;
+        return unset("hazelcast.key_file");
+    }
+
     /** Starts it and waits until it is ready. */
     public LocalAppliance start() {
         SqliteTemplate.copyTo(data);
@@ -145,7 +152,7 @@ public final class LocalAppliance implements AutoCloseable {
 
     private void begin() throws StartException {
         Path file = home.resolve("tocsin.yaml");
-        if (sets.getOrDefault("store.url", "").startsWith("postgresql:")) {
+        if (keyed && sets.getOrDefault("store.url", "").startsWith("postgresql:")) {
             // other members may join it, also if it does not list them
             sets.putIfAbsent("hazelcast.key_file", TestKey.FILE.toString());
         }

@@ -1,6 +1,7 @@
 package io.tocsin.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -150,6 +151,19 @@ class PluginPartTest {
                                 .await()
                                 .body(),
                         "served"::equals);
+    }
+
+    @Test
+    void requestThatItFailsOrThrowsAtHasTheReasonWithoutItsSecrets() {
+        run(entry("deny"));
+
+        assertThatThrownBy(() -> tocsin.eventBus().request("refuses", "any").await())
+                .hasMessage("bad token ***");
+        assertThatThrownBy(() -> tocsin.eventBus()
+                        .request("throws", JsonObject.of("message", "throw"))
+                        .await())
+                .hasMessage("java.lang.IllegalStateException: refused ***");
+        awaitProblem("has thrown");
     }
 
     @Test

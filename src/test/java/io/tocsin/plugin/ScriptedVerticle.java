@@ -33,6 +33,14 @@ public final class ScriptedVerticle extends VerticleBase {
             case "serve" ->
                 bus.consumer(config().getString("at"), request -> request.reply("served"))
                         .completion();
+            case "receive" ->
+                bus.<JsonObject>consumer(
+                                config().getString("at"), request -> request.reply(witness.take(request.body())))
+                        .completion();
+            case "deny" ->
+                bus.consumer("refuses", request -> request.fail(401, "bad token " + config().getString("token")))
+                        .completion()
+                        .compose(one -> bus.consumer("throws", this::note).completion());
             case "request" ->
                 bus.request(config().getString("at"), config().getValue("body"))
                         .onComplete(

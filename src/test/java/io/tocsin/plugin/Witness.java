@@ -1,5 +1,6 @@
 package io.tocsin.plugin;
 
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,15 @@ public final class Witness implements AutoCloseable {
     public synchronized void saw(String what) {
         thread = Thread.currentThread();
         seen.add(what);
+    }
+
+    /** Sees the id of a notification, and throws until it has seen {@code accept NODE}. */
+    public synchronized String take(JsonObject notification) {
+        saw(notification.getString("id"));
+        if (!seen.contains("accept " + notification.getJsonObject("alert").getString("node"))) {
+            throw new IllegalStateException("the ticket system is down");
+        }
+        return "ok";
     }
 
     public synchronized List<String> seen() {

@@ -71,8 +71,7 @@ public final class ClusterRouter extends VerticleBase {
                     .completion());
             reachable.add(serve(Address.MEMBER_QUERY + ownership.self(), queries::fromMember));
         }
-        reachable.add(serve(Address.COMMAND_ACK, request -> commands.fromBus(request, true)));
-        reachable.add(serve(Address.COMMAND_RESOLVE, request -> commands.fromBus(request, false)));
+        reachable.addAll(new BusCommands(vertx, commands).serve());
         reachable.add(
                 serve(Address.QUERY_ALERTS, new AlertCatchUp(vertx, store.history(), queries::openAmong)::answer));
         vertx.eventBus()

@@ -9,7 +9,6 @@ import io.tocsin.monitor.lane.ClusterDirectory;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.CommandReader;
 import io.tocsin.platform.call.Refusals;
-import io.tocsin.serve.CommandKeys;
 import io.tocsin.store.Store;
 import io.tocsin.tracking.StoredAlert;
 import io.vertx.core.Future;
@@ -18,7 +17,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonObject;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -57,7 +55,8 @@ final class CommandRouter {
         return checkAndRoute(command.json());
     }
 
-    private Future<JsonObject> checkAndRoute(JsonObject json) {
+    /** Executes a command in the form of {@link Command#json}, if it is valid. */
+    Future<JsonObject> checkAndRoute(JsonObject json) {
         Command command;
         try {
             command = CommandReader.sent(json);
@@ -161,42 +160,6 @@ final class CommandRouter {
         return Optional.ofNullable(life.alert().resolution())
                 .map(resolution -> "alert " + life.alert().id() + " is resolved: " + resolution.because())
                 .orElse("alert " + life.alert().id() + " is not open here");
-    }
-
-    /** Acknowledges or resolves for an application. The audit log names the bus, as the sender is not authenticated. */
-    Future<JsonObject> fromBus(Object request, boolean ack) {
-        JsonObject auditEntry =
-                new JsonObject().put("action", ack ? "ack" : "resolve").put("client", "bus");
-        if (request instanceof JsonObject body) {
-            auditEntry
-                    .put("actor", textOf(body, ack ? "acknowledged_by" : "resolved_by"))
-                    .put("target", textOf(body, "alert_id"));
-        }
-        return checked(request, ack)
-                .onSuccess(alert -> auditEntry.put("outcome", "ok"))
-                .onFailure(fault -> auditEntry.put("outcome", "refused").put("detail", fault.getMessage()))
-                .onComplete(any -> vertx.eventBus().publish(Address.AUDIT, auditEntry, Address.LOCAL));
-    }
-
-    /** Acknowledges or resolves after the check of keys that the HTTP API makes, too. */
-    private Future<JsonObject> checked(Object request, boolean ack) {
-        if (!(request instanceof JsonObject body)) {
-            return Refusals.failed(Failure.INVALID, "expected a JSON object");
-        }
-        CommandKeys keys = (ack ? CommandKeys.ACK.with("auto_ack") : CommandKeys.RESOLVE).with("alert_id");
-        List<String> warnings;
-        try {
-            warnings = keys.check(body);
-        } catch (IllegalArgumentException misspelt) {
-            return Refusals.failed(Failure.INVALID, misspelt.getMessage());
-        }
-        JsonObject command = keys.withOlderNames(body).put("what", ack ? "ack" : "resolve");
-
-        return checkAndRoute(command).map(alert -> CommandKeys.warned(alert, warnings));
-    }
-
-    private static String textOf(JsonObject body, String name) {
-        return body.getValue(name) instanceof String text ? Text.cut(text, 256) : null;
     }
 
     /** Executes a command of another member. Any application can send here, so an invalid one must not reach a lane. */

@@ -20,6 +20,7 @@ import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.RequestFields;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.platform.time.TimeParser;
+import io.tocsin.serve.BusCommand;
 import io.tocsin.serve.CommandKeys;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.silence.MaintenanceSettings;
@@ -29,7 +30,6 @@ import io.tocsin.silence.Silences;
 import io.tocsin.store.kept.RecordStore;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -42,7 +42,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -123,24 +122,21 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
                 .description("Active silences and maintenance windows")
                 .register(registry);
         port.serve(context, this);
-        vertx.eventBus()
-                .<Object>consumer(
-                        Address.COMMAND_SILENCE,
-                        message -> answerBus(
-                                message,
-                                "silence",
-                                "created_by",
-                                CommandKeys.SILENCE.with("matchers", "all"),
-                                request -> add(request, AccountScope.ALL)));
-        vertx.eventBus()
-                .<Object>consumer(
+        CommandKeys keys = CommandKeys.SILENCE.with("matchers", "all");
+        new BusCommand(Address.COMMAND_SILENCE, "silence", "created_by", keys::ignored)
+                .serve(vertx, request -> add(request, AccountScope.ALL));
+        new BusCommand(
+                        Address.COMMAND_EDIT_SILENCE,
+                        "edit_silence",
+                        "created_by",
+                        keys.with("silence_id", "extend")::check)
+                .serve(vertx, this::editAsRequested);
+        new BusCommand(
                         Address.COMMAND_EXPIRE_SILENCE,
-                        message -> answerBus(
-                                message,
-                                "expire_silence",
-                                "expired_by",
-                                CommandKeys.of("silence_id", "expired_by"),
-                                this::expireAsRequested));
+                        "expire_silence",
+                        "expired_by",
+                        CommandKeys.of("silence_id", "expired_by")::ignored)
+                .serve(vertx, this::expireAsRequested);
         members = new MemberRefresh(
                 vertx,
                 ownership,
@@ -162,31 +158,11 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
                         .count();
     }
 
-    /** Answers an application. The audit log names the bus, since the sender's identity is not verified. */
-    private void answerBus(
-            Message<?> message,
-            String action,
-            String actor,
-            CommandKeys keys,
-            Function<JsonObject, Future<JsonObject>> change) {
-        if (!(message.body() instanceof JsonObject body)) {
-            message.fail(Failure.INVALID, "expected a JSON object");
-            return;
-        }
-        JsonObject audit = new JsonObject()
-                .put("client", "bus")
-                .put("action", action)
-                .put("actor", body.getValue(actor) instanceof String name ? Text.cut(name, MAX_NAME) : null);
-        Future<JsonObject> answer;
-        try {
-            answer = change.apply(body).map(silence -> CommandKeys.warned(silence, keys.ignored(body)));
-        } catch (IllegalArgumentException invalid) {
-            answer = failed(Failure.INVALID, invalid.getMessage());
-        }
-        Refusals.reply(message, answer);
-        answer.onSuccess(silence -> audit.put("outcome", "ok").put("target", silence.getString("id")))
-                .onFailure(fault -> audit.put("outcome", "refused").put("detail", fault.getMessage()))
-                .onComplete(any -> vertx.eventBus().publish(Address.AUDIT, audit, Address.LOCAL));
+    private Future<JsonObject> editAsRequested(JsonObject request) {
+        JsonObject changes =
+                request.copy().put("created_by", RequestFields.text(request, "created_by", MAX_NAME, true));
+        changes.remove(MAY_PAUSE);
+        return edit(RequestFields.text(request, "silence_id", MAX_NAME, true), changes, AccountScope.ALL);
     }
 
     @Override

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.tocsin.model.Head;
 import io.tocsin.model.Limit;
 import io.tocsin.platform.json.JsonBinder;
+import io.tocsin.platform.secret.Tokens;
 import io.tocsin.silence.AccountScope;
 import io.tocsin.sources.WebhookMessage;
 import io.tocsin.tracking.RecoveryLog;
@@ -17,6 +18,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 
@@ -256,6 +258,14 @@ public sealed interface Command {
             String to,
             String message,
             @JsonProperty("requested_by") String by) implements Command {
+        private static final int REQUEST_ID_BYTES = 6;
+
+        /** A new request. People paste from tickets and chats, so its message is put on one line. */
+        public static Page of(String to, String message, String by) {
+            String requestId = HexFormat.of().formatHex(Tokens.random(REQUEST_ID_BYTES));
+            return new Page(requestId, to, message.replaceAll("(?U)\\s+", " ").strip(), by);
+        }
+
         @Override
         public String cluster() {
             return Head.DEFAULT_CLUSTER;

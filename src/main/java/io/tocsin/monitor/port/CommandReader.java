@@ -1,6 +1,7 @@
 package io.tocsin.monitor.port;
 
 import io.tocsin.labels.LabelMatcher;
+import io.tocsin.model.Limit;
 import io.tocsin.model.PageAlert;
 import io.tocsin.model.Text;
 import io.tocsin.silence.AccountScope;
@@ -17,6 +18,10 @@ import java.util.stream.Stream;
 public final class CommandReader {
     /** The most characters in the name of a person or a node. */
     public static final int MAX_NAME = 256;
+
+    /** The most characters in what a person or an application says with a command. */
+    @Limit("characters of the message of an acknowledgement")
+    public static final int MAX_MESSAGE = 4096;
 
     private final JsonObject body;
 

@@ -68,7 +68,7 @@ class ForeignApplicationTest {
         tocsin = Appliance.start(
                 ConfigLoader.load(null, sets, Map.of(), overrides).settings(), Clock.systemUTC());
         http = new HttpCaller(tocsin.address());
-        foreign = join();
+        foreign = join(port);
     }
 
     @AfterAll
@@ -81,7 +81,7 @@ class ForeignApplicationTest {
         }
     }
 
-    private Vertx join() {
+    static Vertx join(int port) {
         Config hazelcast = ConfigUtil.loadConfig().setClusterName("tocsin");
         var network = hazelcast.getNetworkConfig().setPort(FreePorts.free());
         network.getInterfaces().setEnabled(true).addInterface("127.0.0.1");

@@ -49,7 +49,7 @@ class OwnVerticleIT {
     }
 
     private Path rules(String member) {
-        return EditedRules.only(folder.resolve(member + "-rules"), "threshold/component")
+        return EditedRules.only(folder.resolve(member + "-rules"), "threshold/component", "routing/receiver_alerts")
                 .folder();
     }
 
@@ -84,7 +84,6 @@ class OwnVerticleIT {
     }
 
     @Test
-    @Release
     void exampleIsBuiltAsTheGuideSaysAndDeployedWhenTheFileIsSaved() throws Exception {
         assertThat(Files.readString(EXAMPLE).replaceAll("(?m)^ +", ""))
                 .contains(String.join("\n", CodeBlocks.lines(GUIDE, "java")).replaceAll("(?m)^ +", ""));
@@ -98,7 +97,9 @@ class OwnVerticleIT {
 
         try (ProcessAppliance tocsin = new ProcessAppliance(folder.resolve("m1"), rules("m1"))) {
             tocsin.start();
-            tocsin.config(String.join("\n", CodeBlocks.lines(GUIDE, "yaml")).replace("plugins/", folder + "/plugins/"));
+            tocsin.config(String.join("\n", CodeBlocks.lines(GUIDE, "yaml"))
+                    .replace("plugins/", folder + "/plugins/")
+                    .replace("data/", folder + "/"));
             await().until(() -> tocsin.output().contains("★ verticle tickets has started"));
             unhealthy(tocsin.http(), "db");
 
@@ -106,7 +107,8 @@ class OwnVerticleIT {
                             () -> tocsin.http().alerts("&alert_type=component_unhealthy"), all -> !all.isEmpty())
                     .get(0)
                     .getString("id");
-            await().untilAsserted(() -> assertThat(tocsin.output()).contains("ticket OPS-" + id + ": db is unhealthy"));
+            await().untilAsserted(() -> assertThat(tocsin.output()).contains("acme.tickets replied: ticket " + id));
+            assertThat(folder.resolve("tickets/" + id + ".txt")).content().startsWith("n1: db is unhealthy");
         }
     }
 

@@ -13,11 +13,14 @@ import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.SampleMessages;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -29,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,6 +50,7 @@ class TocsinClientTest {
     Path folder;
 
     private final Queue<JsonObject> heard = new ConcurrentLinkedQueue<>();
+    private final Queue<JsonObject> notified = new ConcurrentLinkedQueue<>();
     private final Queue<String> losses = new ConcurrentLinkedQueue<>();
     private final AtomicInteger joins = new AtomicInteger();
     private LocalAppliance tocsin;
@@ -145,12 +150,24 @@ class TocsinClientTest {
     void examplesOfTheReferenceWorkAndHandlersRunOnTheCallersContext() {
         EditedRules.only(folder.resolve("rules"), "escalation/ladder_critical")
                 .edit("escalation/ladder_critical.drl", "minutes(5)", "seconds(1)");
-        tocsin.start();
+        tocsin.config("""
+                        receivers:
+                          ann-app: {type: bus, address: acme.pager}
+                        oncall:
+                          people: {ann: {receivers: [ann-app]}, bob: {receivers: [log]}}
+                          rotas:
+                            oncall: {people: [bob], every: 1w, handover: "mon 09:00"}
+                            manager: {people: [ann], every: 1w, handover: "mon 09:00"}
+                        """).start();
         Map<String, Object> requests = EventBusDocTest.examples(EventBusDocTest.TO_TOCSIN);
         Map<String, Object> examples = EventBusDocTest.examples(EventBusDocTest.FROM_TOCSIN);
         Map<String, Queue<Object>> received = new ConcurrentHashMap<>();
         Set<Context> contexts = Collections.synchronizedSet(new HashSet<>());
-        TocsinClient.Builder builder = builder();
+        TocsinClient.Builder builder = builder().receiver("acme.pager", notification -> {
+            contexts.add(Vertx.currentContext());
+            notified.add(notification);
+            return Future.succeededFuture(new Object());
+        });
         for (String address : examples.keySet()) {
             received.put(address, new ConcurrentLinkedQueue<>());
             builder.subscribe(address.replace("TYPE", "component_unhealthy"), body -> {
@@ -210,11 +227,73 @@ class TocsinClientTest {
                 first(requests.get("tocsin.command.resolve")).put("alert_id", id),
                 409,
                 "");
+        respond(requests, id);
         String silence = request("tocsin.command.silence", requests.get("tocsin.command.silence"))
                 .getString("id");
+        JsonObject edit = first(requests.get("tocsin.command.edit_silence")).put("silence_id", silence);
+        assertThat(Instant.parse(request("tocsin.command.edit_silence", edit).getString("ends_at")))
+                .isAfter(Instant.now().plus(Duration.ofMinutes(90)));
         JsonObject expire = first(requests.get("tocsin.command.expire_silence")).put("silence_id", silence);
         assertThat(request("tocsin.command.expire_silence", expire).getString("id"))
                 .isEqualTo(silence);
+        assertThat(request("tocsin.command.page", requests.get("tocsin.command.page"))
+                        .getString("person"))
+                .isEqualTo("bob");
+        assertThat(request("tocsin.command.forget", requests.get("tocsin.command.forget"))
+                        .getJsonArray("resolved")
+                        .encode())
+                .contains(id);
+        await().untilAsserted(() -> assertThat(tocsin.output())
+                .contains("shop (unverified)  unack " + id + ": ok", "shop (unverified)  next_person " + id + ": ok")
+                .contains("deploy (unverified)  silence " + silence + ": ok", "deploy (unverified)  forget n1: ok"));
+    }
+
+    /** Does to an acknowledged alert what HTTP can do. */
+    private void respond(Map<String, Object> requests, String id) {
+        Function<String, JsonObject> example =
+                name -> first(requests.get("tocsin.command." + name)).copy().put("alert_id", id);
+        Function<JsonObject, String> ackEnds =
+                body -> request("tocsin.command.ack", body).getString("ack_expires_at");
+        String ends = tocsin.http().alert(id).getString("ack_expires_at");
+        assertThat(ackEnds.apply(example.apply("ack").put("for", "2h"))).isEqualTo(ends);
+        assertThat(ackEnds.apply(example.apply("ack").put("for", "2h").put("extend", true)))
+                .isGreaterThan(ends);
+        assertThat(ackEnds.apply(example.apply("ack").put("for", "forever"))).isNull();
+
+        assertThat(request("tocsin.command.unack", example.apply("unack")).getString("state"))
+                .isEqualTo("firing");
+        assertRefused("tocsin.command.unack", example.apply("unack"), 409, "");
+        assertRefused("tocsin.command.unack", example.apply("unack").put("message", "x".repeat(4097)), 400, "4096");
+        assertRefused("tocsin.command.escalate", JsonObject.of("alert_id", id), 400, "requested_by");
+        assertRefused("tocsin.command.escalate", example.apply("escalate").put("alert_id", "a-1"), 404, "no alert");
+        assertRefused("tocsin.command.escalate", "text", 400, "expected a JSON object");
+        request("tocsin.command.escalate", example.apply("escalate"));
+        await().untilAsserted(() -> assertThat(notified)
+                .extracting(one -> one.getString("change") + " " + one.getBoolean("first"))
+                .containsExactly("escalated true"));
+        await().until(() -> tocsin.output().contains("(acme.pager replied)"));
+
+        String note = request("tocsin.command.note", example.apply("note")).getString("id");
+        String notes = "/api/v1/alerts/" + id + "/notes";
+        assertThat(tocsin.http().get(notes).body()).contains("ticket OPS-12");
+        JsonObject deletion = first(requests.get("tocsin.command.delete_note")).put("note_id", note);
+        assertRefused("tocsin.command.delete_note", deletion.copy().put("deleted_by", "ann"), 403, "is by shop");
+        request("tocsin.command.delete_note", deletion);
+        assertThat(tocsin.http().get(notes).body()).doesNotContain("ticket OPS-12");
+
+        assertThat(request("tocsin.command.hands_off", example.apply("hands_off"))
+                        .getString("id"))
+                .isEqualTo(id);
+        request("tocsin.command.hands_off", JsonObject.of("node", "n1", "requested_by", "shop"));
+        assertThat(tocsin.http().alerts("&alert_type=recovery_off")).hasSize(1);
+    }
+
+    @Test
+    void addressesOfTocsinAreRefused() {
+        assertThatThrownBy(() -> builder().receiver("tocsin.alerts", any -> Future.succeededFuture()))
+                .hasMessageContaining("one of Tocsin's own addresses");
+        assertThatThrownBy(() -> builder().subscribe("tocsin.telemetry", any -> {}))
+                .hasMessageContaining("only Tocsin may listen at tocsin.telemetry");
     }
 
     private void invalidQueriesAreRefusedWithTheReason() {
