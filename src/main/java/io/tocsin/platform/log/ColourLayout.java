@@ -1,5 +1,6 @@
 package io.tocsin.platform.log;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.LayoutBase;
 import io.tocsin.model.Text;
@@ -13,7 +14,7 @@ import java.util.Optional;
 import org.slf4j.Marker;
 
 /**
- * Log lines for people: the time, then the message. A line of a {@link LogFamily} has that family's colour and its
+ * Log lines for people: the time, then the message. A line of a {@link LogFamily} has the colour of its level or family, and its
  * title, up to the first {@code ": "} or two spaces, on a background; any other line starts with level and logger.
  * Further lines of a block are indented, so that no text can pass for a log line of its own.
  */
@@ -32,6 +33,9 @@ public final class ColourLayout extends LayoutBase<ILoggingEvent> {
             LogFamily.FAILURE, new Paint("\u001b[48;5;160;38;5;231m", "\u001b[91m"),
             LogFamily.ACTION, new Paint("\u001b[48;5;214;38;5;16m", "\u001b[33m"),
             LogFamily.HEALTH, new Paint("\u001b[48;5;37;38;5;16m", "\u001b[36m"));
+
+    private static final Paint WARNING = new Paint("\u001b[48;5;226;38;5;16m", "\u001b[93m");
+    private static final Paint NOTICE = new Paint("\u001b[48;5;27;38;5;231m", "\u001b[94m");
 
     private final ZoneId zone;
     private Boolean colour;
@@ -61,7 +65,9 @@ public final class ColourLayout extends LayoutBase<ILoggingEvent> {
         StringBuilder out = new StringBuilder(160);
         out.append(dim(TIME.format(Instant.ofEpochMilli(event.getTimeStamp()).atZone(zone))))
                 .append(' ');
-        Paint paint = Boolean.TRUE.equals(colour) ? family.map(PAINTS::get).orElse(null) : null;
+        Paint paint = Boolean.TRUE.equals(colour)
+                ? family.map(one -> paint(one, event.getLevel())).orElse(null)
+                : null;
         if (family.isEmpty()) {
             out.append(source(event));
         }
@@ -74,6 +80,15 @@ public final class ColourLayout extends LayoutBase<ILoggingEvent> {
             out.append('\n').append(INDENT).append(dim(line));
         }
         return out.append('\n').toString();
+    }
+
+    /** Only errors are red, so a critical alert stands out from a warning and from information. */
+    private static Paint paint(Marker family, Level level) {
+        return switch (level.toInt()) {
+            case Level.ERROR_INT -> PAINTS.get(LogFamily.FAILURE);
+            case Level.WARN_INT -> WARNING;
+            default -> family == LogFamily.FAILURE ? NOTICE : PAINTS.get(family);
+        };
     }
 
     private static void titled(StringBuilder out, String line, Paint paint) {

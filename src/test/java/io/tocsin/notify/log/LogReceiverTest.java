@@ -11,11 +11,14 @@ import io.tocsin.model.Severity;
 import io.tocsin.notify.LogCapture;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.platform.log.LogFamily;
+import io.tocsin.platform.log.PlainLayout;
 import io.tocsin.tracking.ChangeKind;
 import io.tocsin.tracking.Notification;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Isolated("takes the first line that is logged")
 class LogReceiverTest {
@@ -34,6 +37,16 @@ class LogReceiverTest {
         assertThat(event.getFormattedMessage())
                 .isEqualTo("🚨 CRITICAL fired           memory_usage        n1                " + fired.alertId()
                         + "  memory at 96 % · 96 (max 85)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CRITICAL, 🚨, 160", "WARNING, ⚠️, 226", "INFO, ℹ️, 27"})
+    void eachSeverityHasItsOwnWordSymbolAndColour(Severity severity, String symbol, int background) {
+        Alert alert = SampleNotifications.alert("n1", severity, AlertState.FIRING, 1);
+        ILoggingEvent fired = logged(SampleNotifications.notification("log", alert, ChangeKind.FIRED));
+
+        assertThat(PlainLayout.text(fired)).contains(" " + symbol + " " + severity.name() + " fired ");
+        assertThat(PlainLayout.coloured(fired)).contains("\u001b[48;5;" + background + ";");
     }
 
     @Test

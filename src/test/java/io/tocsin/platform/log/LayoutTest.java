@@ -32,10 +32,14 @@ class LayoutTest {
     }
 
     private static LoggingEvent event(Marker family, String message, Object... arguments) {
+        return event(Level.INFO, family, message, arguments);
+    }
+
+    private static LoggingEvent event(Level level, Marker family, String message, Object... arguments) {
         LoggingEvent event = new LoggingEvent();
         event.setLoggerContext(new LoggerContext());
         event.setLoggerName("io.tocsin.monitor.lane.LaneVerticle");
-        event.setLevel(Level.INFO);
+        event.setLevel(level);
         event.setInstant(Instant.parse("2026-11-23T13:30:37.123Z"));
         event.setMessage(message);
         event.setArgumentArray(arguments);
@@ -59,7 +63,8 @@ class LayoutTest {
 
     @Test
     void titleHasTheColourOfItsFamily() {
-        assertThat(colour.doLayout(event(LogFamily.FAILURE, "❌ store fails: disk full")))
+        LoggingEvent error = event(Level.ERROR, LogFamily.FAILURE, "❌ store fails: disk full");
+        assertThat(colour.doLayout(error))
                 .isEqualTo("\u001b[2m13:30:37.123\u001b[0m \u001b[48;5;160;38;5;231m ❌ store fails: \u001b[0m"
                         + "\u001b[91m disk full\u001b[0m\n");
     }

@@ -9,6 +9,11 @@ public final class PlainLayout {
 
     private PlainLayout() {}
 
+    /** The same lines as a terminal gets them. */
+    public static String coloured(ILoggingEvent event) {
+        return new ColourLayout(true, ZoneId.systemDefault()).doLayout(event);
+    }
+
     /** The lines of an event, each with its line break. */
     public static String text(ILoggingEvent event) {
         return LAYOUT.doLayout(event);
