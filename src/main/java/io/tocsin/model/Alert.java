@@ -106,10 +106,14 @@ public record Alert(
                 .anyMatch(rule -> rule.name().equals(title) || rule.name().startsWith(title + " ("));
     }
 
-    /** Whether a label has this value or is missing. */
-    public boolean hasNoOtherLabel(String name, String value) {
-        String own = ownLabels().get(name);
-        return own == null || own.equals(value);
+    /** Whether its finding has this value in a label; null and an empty text stand for a missing one. */
+    public boolean hasOwnLabel(String name, String value) {
+        return ownLabels().getOrDefault(name, "").equals(value == null ? "" : value);
+    }
+
+    /** Whether a finding about a declared fact would have its subject. */
+    public boolean hasSubjectOf(DeclaredFact fact) {
+        return subject().equals(AlertKey.subject(Text.valid(DeclaredFact.subjectOf(fact))));
     }
 
     /** Whether a fact has its subject, or its node and labels as far as both have them; see {@link FactScope}. */

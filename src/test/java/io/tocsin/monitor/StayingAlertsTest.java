@@ -192,6 +192,32 @@ class StayingAlertsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            label($m, "tier") | Burning(rate > 10)
+            $tier             | Burning(rate > 10)
+            label($m, "tier") | Metric(name == "burn", value > 10)
+            $tier             | Metric(name == "burn", value > 10)
+            """)
+    void alertWithoutALabelIsNotHeldByAFactOfItsNodeThatHasIt(String tier, String pattern) throws RuleProblems {
+        try (RuleSet rules = rules("""
+                        declare Burning node : String tier : String rate : double end
+                        rule "burning" when $m : Metric(name == "burn", value > 1, $tier : labels["tier"])
+                        then insertLogical(new Burning($m.node(), %s, $m.value())); end
+                        rule "fast" when $b : %s
+                        then insertLogical(Finding.of("burn", $b).critical("fast").staysWhile(Burning.class)); end
+                        """.formatted(tier, pattern));
+                MonitorFixture monitor = new MonitorFixture(rules)) {
+            Metric gold = new Metric(SampleTelemetry.head("n1", 1).labelled(Map.of("tier", "gold")), "burn", 5);
+            monitor.put(1, metric("n1", "burn", 1, 20), gold);
+            monitor.put(2, metric("n1", "burn", 2, 5));
+            assertThat(monitor.isOpen("burn")).isTrue();
+
+            monitor.put(3, metric("n1", "burn", 3, 0));
+            assertThat(monitor.alerts()).isEmpty();
+        }
+    }
+
     @Test
     void computedTypeStaysOnlyIfItsRuleHasRaisedIt() throws RuleProblems {
         try (RuleSet rules = rules(BUSY + """

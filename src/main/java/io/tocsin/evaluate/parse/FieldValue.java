@@ -32,7 +32,12 @@ public record FieldValue(RuleOutline rule, RightSide.Argument argument) {
 
     /** The name of the label whose value it is; null if it is anything else. */
     public String label() {
-        Matcher label = LABEL.matcher(unbound(argument.written()));
+        return labelIn(unbound(argument.written()));
+    }
+
+    /** The same for some code. */
+    static String labelIn(String code) {
+        Matcher label = LABEL.matcher(code);
         return label.matches() ? label.group(1) : null;
     }
 

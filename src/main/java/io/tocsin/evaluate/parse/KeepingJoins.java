@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  */
 final class KeepingJoins {
     static final String AGREES = "$kept.agreesWith(this)";
+    private static final String GIVES_SUBJECT = "$kept.hasSubjectOf(this)";
     private static final String SAME_SUBJECT = "subject == $keptSubject";
 
     /** The fields that say which metric a fact belongs to. */
@@ -84,6 +85,11 @@ final class KeepingJoins {
             return new Selection(usage ? "ResourceUsage" : "Metric", metrics);
         }
 
+        /** Whether both are about the single series of the same named metrics. */
+        boolean hasSeriesOf(Selection other) {
+            return kind.equals("Metric") && !other.names.isEmpty() && includes(other);
+        }
+
         private boolean includes(Selection other) {
             if (this == BORROWED) {
                 // only their subjects tell the disks or the cards of a node apart
@@ -104,7 +110,7 @@ final class KeepingJoins {
         if (DeclaredFact.isDeclared(type)) {
             return hasSubject
                     ? List.of(SAME_SUBJECT)
-                    : found.kind.equals(staying.kind) ? byTexts(type) : List.of(AGREES);
+                    : found.kind.equals(staying.kind) ? ofOwnType(type) : List.of(AGREES);
         }
         if (type == Source.class) {
             return ofSource(staying, found);
@@ -120,6 +126,16 @@ final class KeepingJoins {
         return oneIsTotal ? List.of(AGREES) : List.of(AGREES, "$kept.isNoSiblingOf(subject)");
     }
 
+    /** For a declared fact whose fields hold labels of the finding's own metric: a label that the alert lacks has to be missing there too. */
+    static List<String> withSameLabels(List<String> fields) {
+        return Stream.concat(
+                        fields.stream()
+                                .filter(field -> !field.equals("node"))
+                                .map(field -> "$kept.hasOwnLabel(\"" + field + "\", " + field + ")"),
+                        Stream.of(AGREES))
+                .toList();
+    }
+
     /** A pattern that says nothing of checks means the alert's own check, or else its node. */
     private static List<String> ofSource(Selection staying, Selection found) {
         boolean anyCheck = staying.names.isEmpty();
@@ -129,14 +145,11 @@ final class KeepingJoins {
         return anyCheck ? List.of(AGREES, "check == null || name == $keptSubject") : List.of(AGREES);
     }
 
-    /** {@code Finding.of(type, $fact)} makes labels of the text fields; other fields say nothing about the subject. */
-    private static List<String> byTexts(Class<?> type) {
-        return FactTypes.fields(type).stream()
-                .filter(field -> FactTypes.fieldType(type, field) == String.class)
-                .map(field -> field.equals("node")
-                        ? "node == $keptNode"
-                        : "$kept.hasNoOtherLabel(\"" + field + "\", " + field + ")")
-                .toList();
+    /** The fact has to give the alert's subject, as in {@code Finding.of(type, $fact)}. The node is there for the index. */
+    private static List<String> ofOwnType(Class<?> type) {
+        return FactTypes.fieldType(type, "node") == String.class
+                ? List.of("node == $keptNode", GIVES_SUBJECT)
+                : List.of(GIVES_SUBJECT);
     }
 
     /** What the pattern of the alert has to bind for some constraints, each binding after a comma. */

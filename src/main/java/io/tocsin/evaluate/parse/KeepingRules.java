@@ -155,6 +155,9 @@ public final class KeepingRules {
                     "name a reading, a window, a total, a trend, a source or a declared fact");
             return;
         }
+        if (joins.equals(List.of(KeepingJoins.AGREES)) && DeclaredFact.isDeclared(type)) {
+            joins = KeepingJoins.withSameLabels(labelsOfOwnSeries(ending, fact.group(2)));
+        }
         String variable = fact.group(1) == null ? "$still" : fact.group(1);
         String own = arguments
                 .uncommented()
@@ -172,6 +175,40 @@ public final class KeepingRules {
         }
         String message = arguments.compact(new Section(Math.min(comma + 1, length), length));
         add("then\n    insertLogical(" + keepingFinding(ending, about, message) + notAbove(ending) + ");\nend", line);
+    }
+
+    /** The fields of a declared fact into which all rules of this file that conclude it copy that label of the finding's own metric. */
+    private List<String> labelsOfOwnSeries(Ending ending, String type) {
+        Selection found = ending.finding.first(".subject", ".label") == null ? selection(ending) : Selection.NONE;
+        List<String> fields = functions.declared().declaration(type).fields();
+        List<String> copied = new ArrayList<>(fields);
+        boolean concluded = false;
+        for (Section rule : text.rules()) {
+            int when = text.find("when", rule.start(), rule.end());
+            int then = text.find("then", rule.start(), rule.end());
+            if (when < 0 || when > then) {
+                continue;
+            }
+            for (RightSide.Call call :
+                    RightSide.of(text, then, rule.end(), functions).calls("new " + type)) {
+                concluded = true;
+                List<PatternText> patterns = PatternText.in(text, new Section(when, then));
+                boolean own = patterns.stream()
+                        .allMatch(one -> found.hasSeriesOf(Selection.of(one.type(), text, one.inside(), functions)));
+                copied.removeIf(field -> !own
+                        || !field.equals(FieldValue.labelIn(
+                                unbound(call.argument(fields.indexOf(field)).written(), patterns))));
+            }
+        }
+        return concluded ? copied : List.of();
+    }
+
+    private String unbound(String code, List<PatternText> patterns) {
+        return patterns.stream()
+                .filter(pattern -> pattern.bindings().containsKey(code))
+                .map(pattern -> text.compact(pattern.bindings().get(code)))
+                .findFirst()
+                .orElse(code);
     }
 
     /** The first comma outside of brackets from an offset on; the end if there is none. */
