@@ -25,11 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -257,8 +259,9 @@ public final class AlertConclusions {
                 : of(alertId, Escalation.Step.class).entrySet().stream()
                         .filter(one -> !one.getKey().names().isEmpty())
                         .map(one -> RowTarget.of(one.getKey(), one.getValue()))
-                        .sorted(Comparator.comparing(RowTarget::key))
-                        .toList();
+                        .collect(Collectors.collectingAndThen(
+                                Collectors.toMap(RowTarget::key, step -> step, RowTarget::or, TreeMap::new),
+                                byKey -> List.copyOf(byKey.values())));
     }
 
     /** The {@link #targets} of an alert, and then its {@link #ruleSteps}. */

@@ -29,7 +29,7 @@ public record Escalation(String alertId, int level, Duration after, List<String>
 
     /** Begins a step for an alert, as in {@code Escalation.step($a).to("dba").after("10m").every("30m")}. */
     public static Step step(Alert alert) {
-        return new Step(alert.id(), List.of(), Duration.ZERO, Duration.ZERO);
+        return new Step(alert.id(), List.of(), Duration.ZERO, Duration.ZERO, "");
     }
 
     /**
@@ -40,19 +40,29 @@ public record Escalation(String alertId, int level, Duration after, List<String>
      * @param names the receivers, rotas and people to notify, sorted; without any, the step does nothing
      * @param delay the time without an acknowledgement, from when the alert has fired
      * @param interval the time between repetitions; zero for none
+     * @param reason one line for the people who are notified; empty if the delay is to be named instead
      */
-    public record Step(String alertId, List<String> names, Duration delay, Duration interval) {
+    public record Step(String alertId, List<String> names, Duration delay, Duration interval, String reason) {
         /** No step is repeated more often. */
         public static final Duration SHORTEST_INTERVAL = Duration.ofMinutes(1);
 
+        private static final int LONGEST_REASON = 200;
+
         public Step {
+            reason =
+                    reason == null ? "" : Text.cut(Text.clean(Text.valid(reason).strip()), LONGEST_REASON);
             names = names.stream().map(Text::valid).distinct().sorted().toList();
         }
 
         /** The same with further names. One that is null or empty, as a missing label is, is left out. */
         public Step to(String... more) {
             Stream<String> given = Arrays.stream(more).filter(name -> name != null && !name.isEmpty());
-            return new Step(alertId, Stream.concat(names.stream(), given).toList(), delay, interval);
+            return new Step(alertId, Stream.concat(names.stream(), given).toList(), delay, interval, reason);
+        }
+
+        /** The same with the reason that its people read, such as {@code "the third time today"}. It is cut after 200 characters. */
+        public Step because(String text) {
+            return new Step(alertId, names, delay, interval, text);
         }
 
         /**
@@ -61,7 +71,7 @@ public record Escalation(String alertId, int level, Duration after, List<String>
          * @throws IllegalArgumentException if the text is no duration
          */
         public Step after(String duration) {
-            return new Step(alertId, names, Text.duration(duration), interval);
+            return new Step(alertId, names, Text.duration(duration), interval, reason);
         }
 
         /**
@@ -71,7 +81,11 @@ public record Escalation(String alertId, int level, Duration after, List<String>
          */
         public Step every(String duration) {
             return new Step(
-                    alertId, names, delay, Collections.max(List.of(Text.duration(duration), SHORTEST_INTERVAL)));
+                    alertId,
+                    names,
+                    delay,
+                    Collections.max(List.of(Text.duration(duration), SHORTEST_INTERVAL)),
+                    reason);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.notify.NotificationText;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,12 @@ class RuleStepsTest extends SchedulesFixture {
             rule "it is hasty"
             when $a : Alert(label(this, "team") == "hasty")
             then insertLogical(Escalation.step($a).to("dba", "unknown").every("1s")); end
+            rule "it says why"
+            when $a : Alert(label(this, "team") == "why")
+            then insertLogical(Escalation.step($a).to("dba").because("it is back\\nfor the third time"));
+                insertLogical(Escalation.step($a).to("dba"));
+                insertLogical(Escalation.step($a).because("orders are lost").to("chat").after("5m").every("1h"));
+                insertLogical(Escalation.step($a).to("boss").after("7m").because(null)); end
             rule "a cache explains its sites"
             @likely
             when $c : Alert(alertType == "cache", $in : cluster) $a : Alert(alertType == "site", cluster == $in)
@@ -69,6 +76,24 @@ class RuleStepsTest extends SchedulesFixture {
         return sent(until).stream()
                 .filter(one -> one.split(" ")[1].matches(receivers))
                 .toList();
+    }
+
+    @Test
+    void peopleReadTheReasonOfAStepAlsoIfAnotherLevelIsDueWithIt() {
+        fire(NO_ROW, "why");
+        at(8);
+
+        assertThat(firstText("dba")).contains("for the third time").doesNotContain("does not wait", "back\nfor");
+        assertThat(firstText("chat")).contains("No acknowledgment after 5 minutes; orders are lost");
+        assertThat(firstText("boss")).contains("No acknowledgment after 7 minutes");
+        assertThat(fixture.alert("app").level()).isEqualTo(3);
+    }
+
+    private String firstText(String receiver) {
+        return NotificationText.preview(fixture.notifications.stream()
+                .filter(one -> one.receiver().equals(receiver))
+                .findFirst()
+                .orElseThrow());
     }
 
     @Test

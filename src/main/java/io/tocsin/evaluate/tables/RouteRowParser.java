@@ -111,7 +111,7 @@ final class RouteRowParser {
                         escalation,
                         delay,
                         heartbeat,
-                        false),
+                        null),
                 continues);
     }
 

@@ -447,7 +447,29 @@ public final class EscalationPlanner {
                 route.level + 1,
                 step.due().isAfter(route.levelSince) ? Duration.between(route.levelSince, step.due()) : Duration.ZERO,
                 step.to(),
-                millis == 0 ? "Its route does not wait" : "No acknowledgment after " + time);
+                givenReason(step, route)
+                        .orElse(millis == 0 ? "Its route does not wait" : "No acknowledgment after " + time));
+    }
+
+    private static Optional<String> givenReason(RowSchedules.Step step, Progress route) {
+        return route.rows.stream()
+                .filter(row -> step != null
+                        && row.ofRule()
+                        && !row.reason().isEmpty()
+                        && row.key().equals(step.row().key()))
+                .map(RowTarget::reason)
+                .findFirst();
+    }
+
+    /** A level has one reason for all its people. If a rule has given one, it therefore names those of all its steps. */
+    private static List<Candidate> withAllReasons(List<Candidate> due, Progress route) {
+        if (due.stream().allMatch(one -> givenReason(one.step, route).isEmpty())) {
+            return due;
+        }
+        String all = String.join(
+                "; ",
+                due.stream().map(one -> one.escalation.reason()).distinct().toList());
+        return due.stream().map(one -> one.saying(all)).toList();
     }
 
     private Level level(Progress route, List<Candidate> due, Instant since, boolean early, String by, Instant now) {
@@ -470,7 +492,7 @@ public final class EscalationPlanner {
                         ? new EscalationSchedule.Ladder(
                                 ladder.behind() + 1, ladder.since() == null ? route.levelSince : ladder.since())
                         : new EscalationSchedule.Ladder(ladder.behind(), ladderSince(route, due, since, now)));
-        Map<Escalation, String> rules = rules(due);
+        Map<Escalation, String> rules = rules(withAllReasons(due, route));
         for (Escalation one : rules.keySet()) {
             after = after.escalatedTo(one.to(), now);
         }
