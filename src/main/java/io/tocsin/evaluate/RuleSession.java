@@ -308,6 +308,7 @@ public final class RuleSession implements AutoCloseable {
         try {
             nodeUpdates.publish();
             facts.noteReturnedNodes();
+            facts.publishListedNodes();
             facts.windows().publish();
             if (fireSlice() < FIRINGS_PER_SLICE) {
                 return;

@@ -40,6 +40,7 @@ final class SessionFacts {
     private final SeriesMap series;
     private final SourceTable sources;
     private final OutageFacts outages = new OutageFacts();
+    private final ListedNodeFacts listedNodes = new ListedNodeFacts();
     private final SessionExceptions exceptions;
     private final VaryingLabels varyingLabels = new VaryingLabels(expiries);
 
@@ -105,6 +106,7 @@ final class SessionFacts {
         windows.attach(session);
         events.attach(session);
         outages.attach(session);
+        listedNodes.attach(session);
         timeOfDay.attach(session);
     }
 
@@ -158,6 +160,7 @@ final class SessionFacts {
         windows.refill();
         events.refill();
         outages.refill();
+        listedNodes.refill();
         sources.refill();
         for (Series one : series.unpacked()) {
             readings.insert(one);
@@ -174,6 +177,7 @@ final class SessionFacts {
         windows.copyInto(other);
         events.copyInto(other);
         outages.copyInto(other);
+        listedNodes.copyInto(other);
         sources.copyInto(other);
         for (Series one : series.unpacked()) {
             if (!one.unread) {
@@ -699,6 +703,11 @@ final class SessionFacts {
     ClusterHealth receivedHealth() {
         Series received = series.get(receivedHealth);
         return received == null ? null : (ClusterHealth) received.reading;
+    }
+
+    /** Brings the nodes that the cluster lists as unhealthy up to date. */
+    void publishListedNodes() {
+        listedNodes.publish(receivedHealth());
     }
 
     /** The series of the alerts that name a failed node. */

@@ -11,6 +11,7 @@ import io.tocsin.model.LostNode;
 import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.NamedMetrics;
+import io.tocsin.model.NodeListedAsUnhealthy;
 import io.tocsin.model.Outage;
 import io.tocsin.model.OverdueEvent;
 import io.tocsin.model.PerformanceAnalysis;
@@ -59,6 +60,7 @@ public final class FactTypes {
                 PerformanceAnalysis.class,
                 ExternalAlert.class,
                 ClusterHealth.class,
+                NodeListedAsUnhealthy.class,
                 Source.class,
                 SilentNodes.class,
                 Outage.class,

@@ -34,7 +34,8 @@ class ExesdbGuideTest {
             component_health | {} |
             component_health | {"status": "degraded"} | warning component_degraded
             component_health | {"status": "unhealthy"} | critical component_unhealthy
-            cluster_health | {} |
+            cluster_health | {} | warning node_unhealthy
+            cluster_health | {"unhealthy_nodes": []} |
             cluster_health | {"status": "unhealthy", "healthy_nodes": 1, "quorum_status": "lost"} | critical quorum_lost
             cluster_health | {"quorum_status": "lost"} | critical quorum_lost
             health_check | {} |
@@ -111,7 +112,7 @@ class ExesdbGuideTest {
     }
 
     @Test
-    void allMessagesAsTheyStandAreShownAndRaiseTheGuidesTwoAlerts() {
+    void allMessagesAsTheyStandAreShownAndRaiseTheGuidesAlerts() {
         messages().forEach(message -> send("guide", message));
 
         await().untilAsserted(() -> assertThat(tocsin.http().alerts("&cluster=guide"))
@@ -119,6 +120,7 @@ class ExesdbGuideTest {
                         one -> one.getString("severity"), one -> one.getString("node"), one -> one.getString("message"))
                 .containsExactlyInAnyOrder(
                         tuple("warning", "node1", "memory_usage at 89.5, limit 85"),
+                        tuple("warning", "node4", "its cluster reports node4 as unhealthy"),
                         tuple("critical", "node2", "Node node2 has become unresponsive")));
         assertThat(tocsin.http().get("/api/v1/clusters/guide/readings").body())
                 .contains("main_store", "persistence_check", "event_emission", "persistence_write", "5838471372");
@@ -142,7 +144,9 @@ class ExesdbGuideTest {
         assertThat(tocsin.http().get("/api/v1/clusters/four/nodes").json().getJsonArray("nodes"))
                 .extracting(node -> ((JsonObject) node).getString("status"))
                 .containsExactly("healthy", "degraded", "healthy", "unhealthy");
-        assertThat(tocsin.http().alerts("&cluster=four")).isEmpty();
+        assertThat(tocsin.http().alerts("&cluster=four"))
+                .extracting(one -> one.getString("alert_type"), one -> one.getString("state"))
+                .containsExactly(tuple("node_unhealthy", "pending"));
 
         send("four", message("cluster_health").put("quorum_status", "lost"));
         send("four", message("component_health"));
