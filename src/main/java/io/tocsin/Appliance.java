@@ -46,6 +46,7 @@ import io.tocsin.monitor.part.SeriesCapacity;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.Commands;
 import io.tocsin.monitor.port.MonitorPorts;
+import io.tocsin.monitor.port.Query;
 import io.tocsin.monitor.simulate.CriticalRouting;
 import io.tocsin.notify.NotifyCalls;
 import io.tocsin.notify.NotifyPorts;
@@ -485,8 +486,10 @@ public final class Appliance implements AutoCloseable {
             target.report(settings.mistakes().isEmpty() ? null : String.join("; ", settings.mistakes()));
         }
         reload.onChange(memberHealth::rulesChanged);
-        var lanes =
-                new RuleReload.Lanes(next -> capacity.objection(() -> monitor.growthUnder(next)), monitor::changeRules);
+        var lanes = new RuleReload.Lanes(
+                next -> capacity.objection(() -> monitor.growthUnder(next)),
+                monitor::changeRules,
+                () -> ports.monitor().queries().caller().ask(Query.ruleInputs()));
         deploy(reload.verticle(
                 store, registry, ports.rules(), ports.monitor().commands().caller(), target, lanes));
     }

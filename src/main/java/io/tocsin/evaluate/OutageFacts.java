@@ -9,12 +9,16 @@ import org.kie.api.runtime.rule.FactHandle;
 
 /** Keeps the outages and their servers as facts. The monitor finds them, as they depend on routes and silences. */
 public final class OutageFacts {
+    /** Applies if no rule says {@code @outage_size}. */
+    private static final int USUAL_SIZE = 5;
+
     private record Fact(Object value, FactHandle handle) {}
 
     private final Map<String, Fact> outages = new HashMap<>();
     private final Map<String, Fact> nodes = new HashMap<>();
     private KieSession session;
     private boolean wanted;
+    private int size = USUAL_SIZE;
     private long changes;
 
     OutageFacts() {}
@@ -25,6 +29,12 @@ public final class OutageFacts {
 
     void use(RuleSet rules) {
         wanted = rules.wants(Outage.class);
+        size = rules.outageSize().orElse(USUAL_SIZE);
+    }
+
+    /** How many servers have to be lost together for an outage, under the rules in force. */
+    public int size() {
+        return size;
     }
 
     /** Whether some rule asks for outages. */

@@ -30,6 +30,7 @@ import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.evaluate.rules.DrlFiles;
 import io.tocsin.evaluate.rules.ReadMetrics;
 import io.tocsin.evaluate.rules.RuleFiles;
+import io.tocsin.evaluate.tables.ExternalReference;
 import io.tocsin.evaluate.tables.LimitDrl;
 import io.tocsin.evaluate.tables.LimitGroup;
 import io.tocsin.evaluate.tables.RouteFiles;
@@ -47,6 +48,8 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -118,6 +121,7 @@ public final class RuleSet implements AutoCloseable {
     private final List<RuleProblem> reviewProblems;
     private final Set<Class<?>> factTypes;
     private final Set<String> routedReceivers;
+    private final List<ExternalReference> addressees;
     private final List<String> placesWithHours;
     private final Set<String> recoveryActions;
 
@@ -163,6 +167,7 @@ public final class RuleSet implements AutoCloseable {
         this.reviewProblems = files.reviewProblemsWhileRunning();
         this.factTypes = files.factTypes();
         this.routedReceivers = files.routedReceivers();
+        this.addressees = files.addressees();
         this.placesWithHours = files.placesWithHours();
         this.recoveryActions = files.recoveryActions();
         this.drafts = drafts;
@@ -212,6 +217,7 @@ public final class RuleSet implements AutoCloseable {
         this.reviewProblems = other.reviewProblems;
         this.factTypes = other.factTypes;
         this.routedReceivers = other.routedReceivers;
+        this.addressees = other.addressees;
         this.placesWithHours = other.placesWithHours;
         this.recoveryActions = other.recoveryActions;
         this.drafts = other.drafts;
@@ -479,6 +485,15 @@ public final class RuleSet implements AutoCloseable {
         return isStandIn(rule) ? standIns.source.marks(rule) : marks.getOrDefault(rule, RuleMarks.NONE);
     }
 
+    /** The smallest {@code @outage_size} of the enabled rules; empty if none has one. */
+    Optional<Integer> outageSize() {
+        return rules.keySet().stream()
+                .filter(name -> !disabled.contains(name))
+                .map(name -> marks(name).outageSize())
+                .filter(Objects::nonNull)
+                .min(Comparator.naturalOrder());
+    }
+
     /** A row of a limit table with those that differ from it only in their series and numbers; null for another rule. */
     public LimitGroup limitGroup(String row) {
         return groups.get(row);
@@ -541,24 +556,30 @@ public final class RuleSet implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    /** The names that are written in the steps which rules add, each with the first rule that has it. */
-    public Map<String, RuleRef> stepNames() {
-        Map<String, RuleRef> names = new TreeMap<>();
-        rules().stream()
-                .filter(rule -> rule.text().contains("Escalation") && !RuleAttributes.isDisabled(rule))
-                .forEach(rule ->
-                        RightSide.of(rule.text()).stepNames().forEach(name -> names.putIfAbsent(name, rule.ref())));
-        return names;
+    /** The names that are written in the steps which enabled rules add. */
+    public Set<String> stepNames() {
+        return routingRules()
+                .filter(rule -> !RuleAttributes.isDisabled(rule))
+                .flatMap(rule -> RightSide.of(rule.text()).stepNames().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Where enabled rules in DRL write the names to which they route and escalate, as far as a site has to have them. */
+    public List<ExternalReference> addressees() {
+        return addressees;
+    }
+
+    /** The rules that route or escalate. */
+    public Stream<RuleInfo> routingRules() {
+        return rules().stream()
+                .filter(rule -> (rule.text().contains("Route") || rule.text().contains("Escalation"))
+                        && ROUTES.matcher(rule.text()).find());
     }
 
     /** Whether a routing or escalation rule names a label. */
     boolean routesByLabel(String label) {
         if (routingTexts == null) {
-            routingTexts = rules.values().stream()
-                    .map(RuleInfo::text)
-                    .filter(text -> (text.contains("Route") || text.contains("Escalation"))
-                            && ROUTES.matcher(text).find())
-                    .toList();
+            routingTexts = routingRules().map(RuleInfo::text).toList();
         }
         String quoted = '"' + label + '"';
         return routingTexts.stream().anyMatch(text -> text.contains(quoted));

@@ -16,8 +16,8 @@ import java.util.Set;
  * @param severity the highest that the loss of one of them has
  * @param sharedLabels up to three labels that all of its servers have and no other node that is up, such as {@code hypervisor=h3}
  * @param answering whether all of them have gone on accepting or refusing connections, so that only their data is missing
- * @param ongoing whether five of them are down, or more than half; false also five minutes after the last return, if half are back
- * @param certain false while an outage that flaps may be returning, but fewer than five of its servers are lost so far
+ * @param ongoing whether {@code @outage_size} of them are down, or more than half; false also five minutes after the last return, if half are back
+ * @param certain false while an outage that flaps may be returning, but too few of its servers are lost so far
  * @param parts the ids of the alerts about racks, switches and the like that it includes
  * @param cause the id of an alert that has turned out to explain it; null if there is none
  */

@@ -322,7 +322,7 @@ public final class ScenarioRunner {
         if (routesToRota && List.of(rules, withoutExceptions, withoutSiteTables).contains(under)) {
             all.add(DefaultRoute.ROTA);
         }
-        all.addAll(under.stepNames().keySet());
+        all.addAll(under.stepNames());
         all.addAll(one.pagerDuty());
         all.addAll(onCall.defaultRoutes().keySet());
         all.removeAll(onCall.rotas().keySet());

@@ -40,6 +40,8 @@ public final class ReloadCommand extends RemoteCommand {
                 printConfiguration(reply, configuration);
             }
             rules.path("routing_warnings").forEach(line -> reply.line("warning: " + line.asText()));
+            rules.path("unseen_inputs").forEach(line -> reply.line("warning: " + line.asText()));
+            printPaging(reply, rules.path("paging"));
         });
         return rules.has("error") || rules.hasNonNull("left_out") || configuration.has("error") ? Exit.NEGATIVE : 0;
     }
@@ -68,6 +70,16 @@ public final class ReloadCommand extends RemoteCommand {
         rules.path("problems").forEach(one -> reply.line(place(one) + text(one)));
         if (Json.text(rules, "result").equals("taken")) {
             rules.path("warnings").forEach(one -> reply.note(place(one) + "warning: " + text(one)));
+        }
+    }
+
+    private static void printPaging(Reply reply, JsonNode paging) {
+        if (paging.isObject()) {
+            reply.line(Json.text(paging, "summary"));
+        }
+        if (paging.hasNonNull("before")) {
+            reply.line("  before: " + Json.text(paging, "before"));
+            reply.line("  now:    " + Json.text(paging, "after"));
         }
     }
 

@@ -14,6 +14,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Text;
 import io.tocsin.platform.files.FileErrors;
 import io.tocsin.platform.log.LogFamily;
+import io.tocsin.scenario.CaseThreads;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +43,7 @@ final class ConfigReloader extends Reloader {
     private final Clock clock;
     private final MeterRegistry registry;
     private final FileWatcher watcher;
+    private final CaseThreads threads;
     private final boolean outdatedAtStart;
     private volatile Settings inForce;
 
@@ -72,6 +75,7 @@ final class ConfigReloader extends Reloader {
     ConfigReloader(Settings atStart, ConfigTarget target, Clock clock, MeterRegistry registry) {
         this.inForce = atStart;
         this.target = target;
+        this.threads = new CaseThreads(atStart.rules().stuckAfter());
         this.clock = clock;
         this.registry = registry;
         this.named = canReload() ? Set.copyOf(atStart.origin().namedFiles()) : Set.of();
@@ -156,14 +160,32 @@ final class ConfigReloader extends Reloader {
     ReloadDecision judge(RuleSet rules, RuleSet editedRules, Read read, boolean force) {
         boolean valid = read != null && read.valid() != null && (force || !read.isEmptied());
         Settings next = valid ? read.valid().settings() : inForce;
-        boolean sameReceivers =
-                next.receivers().equals(inForce.receivers()) && next.onCall().equals(inForce.onCall());
+        boolean sameReceivers = haveSameReceivers(inForce, next);
         if (sameReceivers && editedRules == rules) {
             return ReloadDecision.ALL;
         }
         Routing before = new Routing(rules, target.receivers(inForce));
         Routing after = new Routing(editedRules, sameReceivers ? before.receivers() : target.receivers(next));
         return ReloadDecision.of(before, after, target.criticalRouting(), force);
+    }
+
+    private static boolean haveSameReceivers(Settings one, Settings other) {
+        return one.receivers().equals(other.receivers()) && one.onCall().equals(other.onCall());
+    }
+
+    /** Notes what decides who is paged at present. The result compares that with some rules under the settings in force by then,
+     * which blocks; it gives null if neither rules nor receivers are others. */
+    Function<RuleSet, PagingChange> pagingSince(RuleSet rules) {
+        Settings former = inForce;
+        Routing before = new Routing(rules, target.receivers(former));
+        return next -> next == rules && haveSameReceivers(former, inForce)
+                ? null
+                : PagingChange.of(
+                        before,
+                        new Routing(next, target.receivers(inForce)),
+                        inForce.rules().zone(),
+                        clock.instant(),
+                        threads);
     }
 
     /** Tells the receivers, rotas and people of the files that were read; of those in force if they are null or invalid. */

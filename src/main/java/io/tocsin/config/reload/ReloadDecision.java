@@ -3,10 +3,10 @@ package io.tocsin.config.reload;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.routes.RouteRow;
 import io.tocsin.model.DidYouMean;
-import io.tocsin.model.RuleRef;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.simulate.CriticalRouting;
 import io.tocsin.monitor.simulate.CriticalRouting.Receivers;
+import io.tocsin.oncall.Recipients;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param heldBack the edited parts that stay as they are
  * @param objection why they do; null if none does
- * @param warnings about names that rows use and that are missing from now on, a line each
+ * @param warnings about names that rows or rules use and that are missing from now on, a line each
  */
 public record ReloadDecision(Set<Part> heldBack, Objection objection, List<String> warnings) {
     /** Nothing is held back. */
@@ -107,18 +107,25 @@ public record ReloadDecision(Set<Part> heldBack, Objection objection, List<Strin
         return stranded.isEmpty() && !nobody ? null : new Objection(stranded, nobody);
     }
 
-    private static Map<String, RuleRef> unknownInSteps(Routing routing) {
-        Map<String, RuleRef> names = routing.rules.stepNames();
-        names.keySet().removeIf(routing.receivers.recipients()::knows);
+    /** Each name with its first place. A rota of one has no next person, which is no mistake. */
+    private static Map<String, String> unknownInRules(Routing routing) {
+        Recipients recipients = routing.receivers.recipients();
+        Map<String, String> names = new LinkedHashMap<>();
+        routing.rules.addressees().stream()
+                .filter(one -> !recipients.knows(one.name()))
+                .filter(one -> !recipients.knows(one.name().replaceFirst(Recipients.NEXT + "$", "")))
+                .forEach(one -> names.putIfAbsent(one.name(), one.file() + ":" + one.line()));
         return names;
     }
 
     private static List<String> warnings(Routing before, Routing after) {
-        Map<String, RuleRef> unknown = new LinkedHashMap<>(unknownInSteps(after));
-        unknown.keySet().removeAll(unknownInSteps(before).keySet());
-        after.rows().unknownSince(before.rows()).forEach((name, row) -> unknown.put(name, row.rule()));
+        Map<String, String> unknown = unknownInRules(after);
+        unknown.keySet().removeAll(unknownInRules(before).keySet());
+        after.rows()
+                .unknownSince(before.rows())
+                .forEach((name, row) -> unknown.put(name, row.rule().place()));
         List<String> all = unknown.entrySet().stream()
-                .map(one -> Text.clean(one.getValue().place() + " names " + one.getKey()
+                .map(one -> Text.clean(one.getValue() + " names " + one.getKey()
                         + ", which is not a receiver, rota or person; nothing is sent there"
                         + DidYouMean.question(after.receivers.recipients().inOtherCase(one.getKey()))))
                 .toList();
@@ -126,7 +133,8 @@ public record ReloadDecision(Set<Part> heldBack, Objection objection, List<Strin
                 ? all
                 : Stream.concat(
                                 all.stream().limit(MAX_WARNINGS),
-                                Stream.of("rows use " + Text.counted(all.size() - MAX_WARNINGS, "more such name")))
+                                Stream.of("rows and rules use "
+                                        + Text.counted(all.size() - MAX_WARNINGS, "more such name")))
                         .toList();
     }
 }

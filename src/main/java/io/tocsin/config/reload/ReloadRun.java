@@ -13,6 +13,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,10 @@ final class ReloadRun {
     private ConfigReloader.Read read;
     private ReloadDecision decision;
     private ConfigAttempt ofConfig;
+
+    /** Null unless other rules or receivers go into force. */
+    private PagingChange paging;
+
     private Runnable releaseReceivers = () -> {};
 
     ReloadRun(RuleReloader rules, ConfigReloader config, WorkerExecutor worker, Trigger trigger, boolean force) {
@@ -116,7 +121,15 @@ final class ReloadRun {
                 })
                 .compose(ready -> ready == null ? Future.succeededFuture() : rules.putInForce(trigger, ready, worker))
                 .andThen(any -> releaseReceivers.run())
-                .map(ofRules -> report(ofRules, repeated));
+                .compose(ofRules -> {
+                    RuleReloads.Result result = report(ofRules, repeated);
+                    return ofRules == null || ofRules.outcome() != Outcome.TAKEN
+                            ? Future.succeededFuture(result)
+                            : rules.unseenInputs()
+                                    .ofEdit(ofRules)
+                                    .onSuccess(lines -> result.document().put("unseen_inputs", new JsonArray(lines)))
+                                    .map(result);
+                });
     }
 
     private void keepOnly(Set<Part> parts) {
@@ -132,6 +145,7 @@ final class ReloadRun {
 
     /** If one part fails on its way into force, the other is judged again without it. Blocks. */
     private void judgeAndConfigure() {
+        Function<RuleSet, PagingChange> comparison = config.pagingSince(rules.inForce());
         judge();
         if (takesRules()) {
             prepared = rules.store(
@@ -155,6 +169,7 @@ final class ReloadRun {
         if (decision.heldBack().contains(Part.RULES)) {
             prepared = prepared.heldBack(decision.objection());
         }
+        paging = comparison.apply(takesRules() ? editedRules() : rules.inForce());
     }
 
     private void judge() {
@@ -183,8 +198,14 @@ final class ReloadRun {
             config.report(ofConfig, repeated.contains(Part.CONFIGURATION));
         }
         decision.warnings().forEach(warning -> LOG.warn(LogFamily.ACTION, "⚠️ {}", warning));
+        if (paging != null) {
+            paging.log();
+        }
         if (document == null) {
             return null;
+        }
+        if (paging != null) {
+            document.put("paging", paging.json());
         }
         document.put("routing_warnings", new JsonArray(decision.warnings()));
         if (ofConfig == null) {

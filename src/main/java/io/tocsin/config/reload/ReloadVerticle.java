@@ -136,7 +136,7 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
         watchWorker = vertx.createSharedWorkerExecutor("rules-watch", 1);
         port.serve(context, this);
         reloaders.values().forEach(reloader -> reloader.useTimers(timers));
-        rules.start(vertx);
+        rules.start(vertx, timers);
         config.start(vertx);
         if (config.wasRefusedAtStart()) {
             enqueue(() -> reloadNow(Set.of(Part.CONFIGURATION), Trigger.CHANGE, false, false, MAX_READS));
@@ -163,6 +163,7 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
     @Override
     public Future<?> stop() {
         stopped = true;
+        rules.unseenInputs().stop();
         if (sharedRules != null) {
             sharedRules.stop();
         }

@@ -26,6 +26,7 @@ import io.tocsin.scenario.ReloadScenarios;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -82,8 +83,12 @@ public final class RuleReload implements AutoCloseable {
      *
      * @param objection why the heap has no room for what other rules would read; null if it has. Blocks
      * @param change gives rules to every lane; completes within a minute
+     * @param inputs asks all members which inputs of the rules have arrived
      */
-    public record Lanes(Function<RuleSet, String> objection, Function<RuleSet, Future<RuleChange>> change) {}
+    public record Lanes(
+            Function<RuleSet, String> objection,
+            Function<RuleSet, Future<RuleChange>> change,
+            Supplier<Future<JsonObject>> inputs) {}
 
     /** Reads the state of the folder, so that every later change is noticed. Create it before the store is opened. Blocks. */
     public RuleReload(Settings settings, Clock clock) {
@@ -313,7 +318,8 @@ public final class RuleReload implements AutoCloseable {
                 .register(registry);
         Lanes inTurn = new Lanes(
                 lanes.objection(),
-                next -> awaitTurn(next).compose(allowed -> lanes.change().apply(next)));
+                next -> awaitTurn(next).compose(allowed -> lanes.change().apply(next)),
+                lanes.inputs());
         ReloadVerticle verticle = new ReloadVerticle(
                         new ReloadSettings(
                                 settings.rules().path(),

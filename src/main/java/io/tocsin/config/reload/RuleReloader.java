@@ -13,6 +13,7 @@ import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.Commands;
 import io.tocsin.monitor.port.ProblemReports;
 import io.tocsin.monitor.port.RuleChange;
+import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -44,6 +45,7 @@ final class RuleReloader extends Reloader {
     private final MeterRegistry registry;
     private final Commands commands;
     private final Function<RuleSet, Future<RuleChange>> lanes;
+    private final Supplier<Future<JsonObject>> inputs;
     private final ReloadLog log;
 
     /** Null unless the rules are shared. */
@@ -57,6 +59,7 @@ final class RuleReloader extends Reloader {
 
     private Vertx vertx;
     private ProblemReports problems;
+    private UnseenInputs unseenInputs;
     private ReloadAttempt last;
     private boolean started;
     private List<RuleSetCheck.Case> cases;
@@ -77,6 +80,7 @@ final class RuleReloader extends Reloader {
         this.registry = services.registry();
         this.commands = services.commands();
         this.lanes = services.lanes().change();
+        this.inputs = services.lanes().inputs();
         this.log = new ReloadLog(settings.folder());
     }
 
@@ -86,8 +90,10 @@ final class RuleReloader extends Reloader {
     }
 
     /** Reports the state of the start. */
-    void start(Vertx vertx) {
+    void start(Vertx vertx, TimerClock timers) {
         this.vertx = vertx;
+        unseenInputs = new UnseenInputs(vertx, activeRules::current, inputs, timers);
+        unseenInputs.lookLater(List.of());
         problems = ProblemReports.start(vertx, commands);
         log.ignoredFiles(activeRules.current());
         if (refusedAtStart.isEmpty()) {
@@ -106,6 +112,11 @@ final class RuleReloader extends Reloader {
     @Override
     void logChange() {
         log.changed(watcher.changedFiles());
+    }
+
+    /** Null before the start. */
+    UnseenInputs unseenInputs() {
+        return unseenInputs;
     }
 
     RuleSet inForce() {

@@ -9,6 +9,7 @@
  *   <li>{@link ReloadDecision} decides which edits go into force and which wait.
  *   <li>{@link ReloadRun} is one reload. {@link RuleReloader} and {@link ConfigReloader} check their files and put them
  *       in force.
+ *   <li>{@link PagingChange} says whether a reload changes who is paged, and {@link UnseenInputs} which metrics of rules never arrive.
  *   <li>{@link Reconfiguration} hands the reloaded settings to the parts.
  *   <li>{@link RemovedReceivers} keeps a removed receiver running until open alerts have left it.
  *   <li>{@link FormerReceivers} remembers the incidents of receivers that were renamed or removed before a restart.

@@ -154,7 +154,8 @@ public final class OlderRules {
         return new RuleMarks(
                 RuleMarks.isSet(all, RuleMarks.FALLBACK),
                 RuleMarks.isSet(all, RuleMarks.OPTIONAL),
-                RuleMarks.NONE.link());
+                RuleMarks.NONE.link(),
+                null);
     }
 
     private Map<String, String> annotations(RuleInfo rule) {

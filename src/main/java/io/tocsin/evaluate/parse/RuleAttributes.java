@@ -22,6 +22,10 @@ public final class RuleAttributes {
                     + " defeasible defeater defeats strict role timestamp duration expires salience timer enabled disabled")
             .split(" "));
 
+    /** For the annotations whose value is checked. */
+    private static final Map<String, String> EXAMPLES =
+            Map.of(RuleMarks.WAIT_AFTER_CAUSE, "@wait_after_cause(5m)", RuleMarks.OUTAGE_SIZE, "@outage_size(3)");
+
     private RuleAttributes() {}
 
     /** Whether a rule says {@code enabled false}. */
@@ -108,14 +112,12 @@ public final class RuleAttributes {
                         annotation.start() + 1,
                         "\"" + name + "\" is not allowed, as annotations have no effect here",
                         Alternatives.toAnnotation(name.toLowerCase(Locale.ROOT))));
-            } else if (name.equalsIgnoreCase(RuleMarks.WAIT_AFTER_CAUSE)) {
+            } else if (EXAMPLES.get(name.toLowerCase(Locale.ROOT)) instanceof String example) {
                 try {
-                    RuleMarks.waitOf(value(rule.text(), annotation));
+                    RuleMarks.of(Map.of(name.toLowerCase(Locale.ROOT), value(rule.text(), annotation)));
                 } catch (IllegalArgumentException wrong) {
                     problems.add(rule.problem(
-                            annotation.start() + 1,
-                            "@" + name + ": " + wrong.getMessage(),
-                            "for example, @wait_after_cause(5m)"));
+                            annotation.start() + 1, "@" + name + ": " + wrong.getMessage(), "for example, " + example));
                 }
             }
         }

@@ -11,8 +11,9 @@ import java.util.Map;
  * @param fallback whether the rows of tables of routes replace the rule's routes and escalations
  * @param optional whether a site need not have the names to which the rule routes
  * @param link the meaning of the consequences that the rule concludes
+ * @param outageSize how many servers have to be lost together for an outage; null if the rule does not say
  */
-public record RuleMarks(boolean fallback, boolean optional, CauseLink link) {
+public record RuleMarks(boolean fallback, boolean optional, CauseLink link, Integer outageSize) {
     public static final String FALLBACK = "fallback";
     public static final String OPTIONAL = "optional";
     public static final String NOTIFY_AFFECTED = "notify_affected";
@@ -21,6 +22,7 @@ public record RuleMarks(boolean fallback, boolean optional, CauseLink link) {
     public static final String SILENCE_NEEDS_SUBJECT = "silence_needs_subject";
     public static final String WAIT_AFTER_CAUSE = "wait_after_cause";
     public static final String LIKELY = "likely";
+    public static final String OUTAGE_SIZE = "outage_size";
 
     /** Those of a rule without annotations. */
     public static final RuleMarks NONE = of(Map.of());
@@ -32,10 +34,11 @@ public record RuleMarks(boolean fallback, boolean optional, CauseLink link) {
      * The marks that annotations set.
      *
      * @param annotations as {@link RuleAttributes#annotations} returns them
-     * @throws IllegalArgumentException if the value of {@code @wait_after_cause} is not allowed
+     * @throws IllegalArgumentException if the value of {@code @wait_after_cause} or {@code @outage_size} is not allowed
      */
     public static RuleMarks of(Map<String, String> annotations) {
         String wait = annotations.get(WAIT_AFTER_CAUSE);
+        String size = annotations.get(OUTAGE_SIZE);
         boolean likely = isSet(annotations, LIKELY);
         return new RuleMarks(
                 isSet(annotations, FALLBACK),
@@ -46,7 +49,8 @@ public record RuleMarks(boolean fallback, boolean optional, CauseLink link) {
                         isSet(annotations, NOT_WITHIN_PROMETHEUS),
                         isSet(annotations, SILENCE_NEEDS_SUBJECT),
                         wait == null ? null : waitOf(wait),
-                        likely));
+                        likely),
+                size == null ? null : outageSizeOf(size));
     }
 
     /** Whether an annotation is there, and is not switched off as in {@code @fallback(false)}. */
@@ -54,8 +58,17 @@ public record RuleMarks(boolean fallback, boolean optional, CauseLink link) {
         return !annotations.getOrDefault(name, "false").equals("false");
     }
 
+    /** The value of {@code @outage_size}; throws as {@link #waitOf} does. */
+    private static int outageSizeOf(String value) {
+        if (!value.matches("\\d{1,4}") || Integer.parseInt(value) < 2) {
+            throw new IllegalArgumentException(
+                    "found " + Text.quoted(value, 40) + "; write a whole number of servers from 2 to 9999");
+        }
+        return Integer.parseInt(value);
+    }
+
     /** The value of {@code @wait_after_cause}; throws {@link IllegalArgumentException} with what was found and what is allowed. */
-    static Duration waitOf(String value) {
+    private static Duration waitOf(String value) {
         Duration wait = Text.duration(value);
         if (wait.isZero() || wait.compareTo(LONGEST_WAIT) > 0) {
             throw new IllegalArgumentException(Text.quoted(value, 40)

@@ -28,6 +28,12 @@ public final class DefaultNames {
         return DefaultRoute.isSelector(name);
     }
 
+    /** Whether the default routes or the default escalation have this name. */
+    public static boolean isDefault(String name) {
+        return isReceiver(name)
+                || List.of(DefaultRoute.ROTA, NEXT_OF_ROTA, "manager").contains(name);
+    }
+
     /** Whether every scenario has a receiver of this name, as the default rules name it. */
     public static boolean isReceiver(String name) {
         return DefaultRoute.NAMES.contains(name);

@@ -23,6 +23,17 @@ final class RoutedNames {
         return written.stream().flatMap(one -> one.kind() == Kind.ROUTE ? routes(one, marks) : Stream.of(one));
     }
 
+    /** The names in the routes and escalations of a rule that a site must have. It need not have those of the default rules. */
+    static Stream<ExternalReference> needed(RuleOutline rule) {
+        if (!rule.right().escalates() && rule.right().receivers().isEmpty()) {
+            return Stream.empty();
+        }
+        boolean fallback = OlderRules.routingMarks(rule.info()).fallback();
+        return references(rule)
+                .filter(one -> one.kind() == Kind.ROUTE || one.kind() == Kind.ESCALATION)
+                .filter(one -> !one.name().isEmpty() && !(fallback && DefaultNames.isDefault(one.name())));
+    }
+
     private static Stream<ExternalReference> routes(ExternalReference route, RuleMarks marks) {
         return OlderRules.routedBy(marks, route.name()).stream().map(name -> {
             boolean optional = DefaultNames.isSelector(name)

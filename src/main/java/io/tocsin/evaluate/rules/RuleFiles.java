@@ -254,6 +254,11 @@ public final class RuleFiles {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Where rules write the names to which they route and escalate, as far as a site has to have them. */
+    public List<ExternalReference> addressees() {
+        return enabled().flatMap(RoutedNames::needed).toList();
+    }
+
     /** The rules and rows that go by hours in {@code rules.zone}, each as file and line. */
     public List<String> placesWithHours() {
         return Stream.concat(

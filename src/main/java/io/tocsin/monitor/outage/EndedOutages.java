@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiPredicate;
+import java.util.function.IntSupplier;
 
 /**
  * The latest outages of one cluster that are over. When the servers of one die again, that is its return: it keeps its subject, and so
@@ -32,14 +33,15 @@ final class EndedOutages {
      *
      * @param resolved the last alerts of some keys, of any type
      * @param isSilenced whether a silence that is not over at an instant names an outage
+     * @param fewest how many servers make an outage
      */
-    EndedOutages(List<StoredAlert> resolved, BiPredicate<AlertKey, Instant> isSilenced) {
+    EndedOutages(List<StoredAlert> resolved, BiPredicate<AlertKey, Instant> isSilenced, IntSupplier fewest) {
         this.isSilenced = isSilenced;
         resolved.stream()
                 .filter(life -> Outage.isAbout(life.alert()))
                 .sorted(Comparator.comparing(life -> life.alert().resolution().at()))
                 .forEach(life -> {
-                    TrackedOutage outage = TrackedOutage.of(life);
+                    TrackedOutage outage = TrackedOutage.of(life, fewest);
                     outage.resolved = life;
                     outage.reviewedAt = life.alert().resolution().at();
                     add(outage);

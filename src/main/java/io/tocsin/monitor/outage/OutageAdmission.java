@@ -75,7 +75,7 @@ record OutageAdmission(AlertRegistry alerts, NodeLosses losses, OutageResponses 
                         && (losses.isAboutToFail(loss) || responses.isOutgrown(outage, life, loss, losses, now)))
                 .map(Loss::node)
                 .collect(Collectors.toSet());
-        return all.size() >= TrackedOutage.FEWEST ? all : Set.of(worse.node());
+        return all.size() >= outage.fewest.getAsInt() ? all : Set.of(worse.node());
     }
 
     /** Whether each response was given for a server. Any other one has to wait for its alert, which says whom it would reach. */

@@ -95,7 +95,8 @@ final class OutageReview {
         outage.hasGrown = false;
         Map<String, Set<String>> explained = new TreeMap<>(NodeLosses.explained(down, losses::linkedCausesOf));
         outage.cause = explained.keySet().stream()
-                .filter(id -> TrackedOutage.isExplained(explained.get(id).size(), outage.servers.size()))
+                .filter(id -> TrackedOutage.isExplained(
+                        explained.get(id).size(), outage.servers.size(), outage.fewest.getAsInt()))
                 .filter(id -> !isBelow(open.apply(id).alert(), outage))
                 // a new cause would begin that escalation again
                 .filter(id -> !outage.escalates || id.equals(outage.cause))

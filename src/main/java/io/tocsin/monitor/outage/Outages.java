@@ -1,6 +1,5 @@
 package io.tocsin.monitor.outage;
 
-import static io.tocsin.monitor.outage.TrackedOutage.FEWEST;
 import static io.tocsin.monitor.outage.TrackedOutage.TOGETHER;
 
 import io.tocsin.evaluate.OutageFacts;
@@ -42,7 +41,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Begins an outage when a loss is about to be notified and four more were lost with it, unless one cause explains them. Further servers
+ * Begins an outage when a loss is about to be notified and enough others were lost with it, unless one cause explains them. Further servers
  * join it if they were lost at the same time, and leave it when they are back. Only nodes with an alert are ever looked at.
  */
 public final class Outages implements AlertFollower {
@@ -112,7 +111,7 @@ public final class Outages implements AlertFollower {
             Instant startedAt) {
         this.cluster = cluster;
         this.responses = responses;
-        this.ended = new EndedOutages(resolved, responses::isSilenced);
+        this.ended = new EndedOutages(resolved, responses::isSilenced, session.outages()::size);
         this.session = session;
         this.facts = session.outages();
         this.alerts = alerts;
@@ -149,7 +148,7 @@ public final class Outages implements AlertFollower {
 
     private void restore(StoredAlert stored, Instant now) {
         Alert alert = stored.alert();
-        TrackedOutage outage = TrackedOutage.of(stored);
+        TrackedOutage outage = TrackedOutage.of(stored, facts::size);
         ended.remove(outage.name);
         current.put(outage.name, outage);
         outage.cause = causeOf(alert);
@@ -482,7 +481,7 @@ public final class Outages implements AlertFollower {
                 && losses.causesOf(loss).stream().noneMatch(cause -> explaining.contains(cause.id()));
     }
 
-    /** The losses that count and lie closest to one, the earliest first; empty unless five lie close enough. */
+    /** The losses that count and lie closest to one, the earliest first; empty unless enough for an outage lie close enough. */
     private List<Loss> lostWith(Loss loss, Instant now) {
         List<Loss> near = near(loss.lastHeard(), null, now);
         List<Loss> most = List.of();
@@ -494,7 +493,7 @@ public final class Outages implements AlertFollower {
             }
             most = end - first > most.size() ? near.subList(first, end) : most;
         }
-        return most.size() >= FEWEST ? most : List.of();
+        return most.size() >= facts.size() ? most : List.of();
     }
 
     /**
@@ -529,8 +528,8 @@ public final class Outages implements AlertFollower {
         Map<String, Set<String>> explained = NodeLosses.explained(together, losses::causesOf);
         explained
                 .values()
-                .removeIf(nodes ->
-                        !TrackedOutage.isExplained(nodes.size(), together.size()) && !nodes.containsAll(confirmed));
+                .removeIf(nodes -> !TrackedOutage.isExplained(nodes.size(), together.size(), facts.size())
+                        && !nodes.containsAll(confirmed));
         explaining.addAll(explained.keySet());
         return !explained.isEmpty();
     }
@@ -569,12 +568,12 @@ public final class Outages implements AlertFollower {
                 .distinct()
                 .filter(old -> areMostlyOf(old, joining(old, together, now)))
                 .findFirst()
-                .orElseGet(() -> new TrackedOutage(freeKey(together, now)));
+                .orElseGet(() -> new TrackedOutage(freeKey(together, now), facts::size));
     }
 
     /** Whether some servers are enough for an outage, and most of them belonged to one the last time. */
     private boolean areMostlyOf(TrackedOutage old, List<Loss> some) {
-        return some.size() >= FEWEST
+        return some.size() >= facts.size()
                 && some.stream().filter(loss -> latest.get(loss.node()) == old).count() * 2 > some.size();
     }
 

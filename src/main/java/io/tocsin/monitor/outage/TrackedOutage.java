@@ -21,18 +21,19 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /** The servers of one outage, and what is known about it between two {@linkplain OutageReview reviews}. */
 final class TrackedOutage {
-    /** So many servers make an outage. */
-    static final int FEWEST = 5;
-
     /** They are lost within a minute, and each may have been last heard up to half a minute before it died. */
     static final Duration TOGETHER = Duration.ofSeconds(90);
 
     /** Once half of its servers are back and no further one has followed for so long, the rest are a problem of their own. */
     private static final Duration RETURNS_ARE_OVER = Duration.ofMinutes(5);
+
+    /** So many servers make an outage; a reload can change that. */
+    final IntSupplier fewest;
 
     final AlertKey key;
     final String name;
@@ -51,7 +52,7 @@ final class TrackedOutage {
 
     Instant began;
 
-    /** Until when a return of a flapping outage may take to reach five servers; null unless one is awaited. */
+    /** Until when a return of a flapping outage may take to reach the size of an outage; null unless one is awaited. */
     Instant returnExpectedUntil;
 
     /** Null before the first review. */
@@ -83,7 +84,7 @@ final class TrackedOutage {
 
     private Instant foundDownSince;
 
-    /** Whether it has ended although five or more of its servers stay down. */
+    /** Whether it has ended although enough of its servers for an outage stay down. */
     private boolean leavesRest;
 
     Instant reviewedAt = Instant.MIN;
@@ -109,15 +110,16 @@ final class TrackedOutage {
     /** Whether it was restored between two waves, so that {@link #began} is that of one which is over. */
     private boolean isBetweenWaves;
 
-    TrackedOutage(AlertKey key) {
+    TrackedOutage(AlertKey key, IntSupplier fewest) {
+        this.fewest = fewest;
         this.key = key;
         this.name = key.subject();
     }
 
     /** The outage of a stored alert. None of its servers counts as down yet. */
-    static TrackedOutage of(StoredAlert life) {
+    static TrackedOutage of(StoredAlert life, IntSupplier fewest) {
         Alert alert = life.alert();
-        TrackedOutage outage = new TrackedOutage(alert.key());
+        TrackedOutage outage = new TrackedOutage(alert.key(), fewest);
         outage.began = Outage.beganOf(alert);
         outage.severity = AppliedExceptions.ruleSeverity(alert);
         // a response covers what the message has said, and a death is news after any other wording
@@ -150,14 +152,14 @@ final class TrackedOutage {
     }
 
     /** Whether a cause that explains some of the servers that were lost together explains them as a whole. */
-    static boolean isExplained(int explained, int all) {
-        return explained * 2 > all && all - explained < FEWEST;
+    static boolean isExplained(int explained, int all, int fewest) {
+        return explained * 2 > all && all - explained < fewest;
     }
 
     /** An outage of five does not end with the first server that is back, as the other four would then be four messages. */
     boolean isOngoing() {
         return returnExpectedUntil != null
-                || !leavesRest && (down.size() >= FEWEST || down.size() * 2 > servers.size());
+                || !leavesRest && (down.size() >= fewest.getAsInt() || down.size() * 2 > servers.size());
     }
 
     /** Ends it if, say, 280 of 300 servers are back. Nobody would otherwise be told of the 20, as it is acknowledged by then. */
@@ -174,20 +176,20 @@ final class TrackedOutage {
     }
 
     /**
-     * Whether a node that was last heard at an instant belongs to it. That needs four of its servers nearby, so an outage grows while
+     * Whether a node that was last heard at an instant belongs to it. With a size of five, that needs four of its servers nearby, so an outage grows while
      * servers keep dying at that pace, but a rolling reboot does not prolong it.
      */
     boolean admits(Instant lastHeard) {
         return isOngoing()
                 && !times.isEmpty()
-                && !lastHeard.isBefore(fourth(times.iterator()).minus(TOGETHER))
-                && !lastHeard.isAfter(fourth(times.descendingIterator()).plus(TOGETHER))
+                && !lastHeard.isBefore(lastNeeded(times.iterator()).minus(TOGETHER))
+                && !lastHeard.isAfter(lastNeeded(times.descendingIterator()).plus(TOGETHER))
                 && !lastHeard.isAfter(times.first().getKey().plus(Incident.ONE_OUTAGE));
     }
 
-    private static Instant fourth(Iterator<Map.Entry<Instant, String>> entries) {
+    private Instant lastNeeded(Iterator<Map.Entry<Instant, String>> entries) {
         Instant time = null;
-        for (int i = 1; i < FEWEST && entries.hasNext(); i++) {
+        for (int i = 1; i < fewest.getAsInt() && entries.hasNext(); i++) {
             time = entries.next().getKey();
         }
         return time;
@@ -213,7 +215,7 @@ final class TrackedOutage {
         times.add(Map.entry(lastHeard, node));
         hasGrown = true;
         sharedLabels = null;
-        if (returnExpectedUntil != null && times.size() >= FEWEST) {
+        if (returnExpectedUntil != null && times.size() >= fewest.getAsInt()) {
             confirm();
         }
     }

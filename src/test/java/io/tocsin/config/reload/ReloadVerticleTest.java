@@ -129,7 +129,8 @@ class ReloadVerticleTest {
     private ReloadVerticle verticle(RuleSetCheck check, Clock time) throws Exception {
         FileWatcher watcher = FileWatcher.ofRules(rules, time::instant);
         activeRules = new ActiveRuleSet(RuleSet.load(rules));
-        var lanes = new RuleReload.Lanes(next -> next.readMetrics().all() ? NO_ROOM : null, this::lanes);
+        var lanes = new RuleReload.Lanes(
+                next -> next.readMetrics().all() ? NO_ROOM : null, this::lanes, () -> Future.failedFuture("no lanes"));
         var services = new ReloadVerticle.Services(
                 watcher, check, store(), time, registry, ports.rules, ports.commands.caller(), lanes);
         Settings atStart = ConfigLoader.load(
@@ -222,8 +223,9 @@ class ReloadVerticleTest {
         reload.stop().await(60, TimeUnit.SECONDS);
         vertx.undeploy(deployment).await(60, TimeUnit.SECONDS);
 
-        assertThat(timers).hasSize(1);
-        assertThatCode(() -> timers.get(0).handle(null)).doesNotThrowAnyException();
+        // one for the files, and one for the inputs of the rules
+        assertThat(timers).hasSize(2);
+        assertThatCode(() -> timers.forEach(timer -> timer.handle(null))).doesNotThrowAnyException();
     }
 
     @Test

@@ -65,7 +65,8 @@ class OlderRulesTest {
         Map<String, RuleMarks> expected = new TreeMap<>(TODAY.marks());
         expected.keySet().removeIf(name -> !name.equals(DISK) && !files.rules().containsKey(name));
         // Without that mark, their rules for Slack and PagerDuty also route to the rota and by the key alerts.
-        expected.replaceAll((name, marks) -> new RuleMarks(marks.fallback(), false, marks.link()));
+        expected.replaceAll((name, marks) -> new RuleMarks(marks.fallback(), false, marks.link(), null));
+        expected.values().removeIf(RuleMarks.NONE::equals);
         // No release had this rule's wait in Java, so there is none to supply.
         expected.replace(
                 "a replica without its primary is a consequence of the primary being down",

@@ -6,9 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
+import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.platform.clock.RunningClock;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -66,6 +69,38 @@ class UnseenInputsTest {
             assertThat(states(tocsin)).containsEntry("fine", "unseen");
             assertThat(answer(tocsin).getJsonObject("input_search").getInstant("since"))
                     .isAfterOrEqualTo(stopped);
+        }
+    }
+
+    @Test
+    void reloadAndLogNameWhatHasNotArrivedWithoutBeingAsked() throws Exception {
+        Path rules = rules();
+        try (RunningClock time = new RunningClock();
+                LocalAppliance tocsin = new LocalAppliance(folder, rules)
+                        .withClock(time.clock())
+                        .set("rules.watch=false")
+                        .config("")
+                        .start()) {
+            await().untilAsserted(() -> assertThat(states(tocsin)).containsEntry("fine", "unseen"));
+            send(tocsin);
+            await().untilAsserted(() -> assertThat(states(tocsin)).containsEntry("two clusters", "apart"));
+            Files.writeString(
+                    rules.resolve("guess.drl"),
+                    "import io.tocsin.model.*;\n"
+                            + rule("a guess", "", "Window(metric == \"memory\", over == \"5m\", mean > 9)")
+                            + rule("no guess", "", "Window(metric == \"orders\", over == \"5m\", mean > 9)"));
+            String guess = "which has not arrived so far; did you mean memory_usage?";
+
+            assertThat(tocsin.run("reload", "--force").out())
+                    .contains("warning: guess.drl:2 asks for Window(metric == \"memory\"", guess)
+                    .containsOnlyOnce("has not arrived");
+
+            assertThat(tocsin.output()).doesNotContain("did you mean queue_depth?");
+            ((ManualClock) time.clock()).advance(Duration.ofSeconds(580));
+            time.skipping(Duration.ofSeconds(20)).until(() -> tocsin.output().contains("did you mean queue_depth?"));
+            assertThat(tocsin.output())
+                    .containsOnlyOnce(guess)
+                    .doesNotContain("replication_lag_seconds", "\"nothing\"");
         }
     }
 

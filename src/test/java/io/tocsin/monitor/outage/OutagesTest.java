@@ -5,6 +5,7 @@ import static io.tocsin.monitor.outage.Site.Watched.REPORTING;
 import static io.tocsin.monitor.outage.Site.Watched.SCRAPED;
 import static io.tocsin.monitor.outage.Site.servers;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tocsin.Releases;
 import io.tocsin.Slow;
@@ -17,6 +18,7 @@ import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.SharedRulesFixture;
 import io.tocsin.monitor.outage.Site.Watched;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -589,5 +591,37 @@ class OutagesTest {
         site.add("ruoter-1", PROBED, 0, "");
         site.run(320);
         assertThat(site.problems()).extracting(Alert::subject).doesNotContain("ruoter-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"@outage_size(3), 2, 2", "@outage_size(3), 3, 1", "@outage_size(8), 7, 7", "'', 4, 4", "'', 5, 1"})
+    void sizeIsTheNumberInItsRuleOrElseFive(String annotation, int dead, int problems) throws Exception {
+        Map<String, String> texts = new HashMap<>(SharedRulesFixture.shipped().texts());
+        texts.compute("quorum/nodes_down.drl", (file, text) -> text.replace("@outage_size(5)", annotation));
+        try (RuleSet edited = SharedRulesFixture.shipped().edited(texts)) {
+            site.add(0, 19, Watched.SCRAPED, any -> "");
+            site.run(60);
+            site.reload(edited);
+            die(servers(0, dead - 1), 120);
+            site.restart();
+            site.run(120);
+
+            assertThat(site.problems()).hasSize(problems);
+            comeBack(servers(0, dead - 1));
+            assertThat(site.problems()).isEmpty();
+            if (problems == 1) {
+                assertThat(site.messages("pagerduty")).containsExactly(FIRED, RESOLVED);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "", "2.5", "three", "-3", "99999999999"})
+    void sizeThatIsNoNumberOfServersIsRefused(String size) {
+        String rule = "import io.tocsin.model.*;\nrule \"r\" @outage_size(" + size
+                + ") when Outage() then insertLogical(Finding.ofCluster(\"a\", \"b\")); end";
+        assertThatThrownBy(() -> RuleSet.of(Map.of("r.drl", rule)))
+                .hasMessageContaining("r.drl:2:11")
+                .hasMessageContaining("write a whole number of servers from 2 to 9999");
     }
 }
