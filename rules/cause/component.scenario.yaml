@@ -41,6 +41,16 @@ cases:
   - at: 63m
     expect:
       alerts: [{alert_type: component_degraded, state: resolved}, {alert_type: component_unhealthy, state: resolved}]
+- name: nor does the warning about persistence escalate once its failure is acknowledged
+  timeline:
+  - at: 0s
+    send: {type: component_health, node: n1, component: persistence, status: degraded, ttl: 2h}
+  - at: 70s
+    send: {type: component_health, node: n1, component: persistence, status: unhealthy, ttl: 2h}
+  - at: 80s
+    ack: {alert_type: persistence_failure, by: ann}
+  - at: 1h
+    expect: {escalations: []}
 - name: a probe that passes does not fire
   timeline:
   - at: 0s
