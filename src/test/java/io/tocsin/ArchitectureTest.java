@@ -285,7 +285,7 @@ class ArchitectureTest {
     @CsvSource(delimiter = '|', textBlock = """
             evaluate.declared | model                                   | org.kie.api.. org.objectweb.asm..    | makes the classes of declared facts, which the parser needs already
             evaluate.parse  | evaluate.declared evaluate.exceptions sources display labels platform.files | org.kie.api.. org.drools.drl.. org.kie.internal.builder.conf | reads the text of rules by its syntax tree; the parser takes its language level from that one internal package
-            evaluate.tables | evaluate.parse evaluate.routes evaluate.exceptions sources display labels | org.kie.api..                  | reads tables, and writes the rules that their rows stand for
+            evaluate.tables | evaluate.parse evaluate.routes evaluate.exceptions tracking sources display labels | org.kie.api..                  | reads tables, and writes the rules that their rows stand for
             evaluate.checks | evaluate.parse evaluate.tables display labels | org.kie.api.. org.drools.drl..       | judges rules by their text
             evaluate.earlier | evaluate.parse evaluate.routes display    | org.kie.api.. org.drools.drl..       | adapts the texts and annotations of earlier releases
             evaluate.rules  | evaluate.earlier evaluate.parse evaluate.tables evaluate.checks evaluate.routes evaluate.exceptions sources display labels | org.kie.api.. org.drools.drl.. | loads a folder without compiling it

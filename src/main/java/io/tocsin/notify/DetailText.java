@@ -34,7 +34,8 @@ final class DetailText {
             case AFFECTS_TEAM -> "it affects your services";
             case FLAPS -> "it comes and goes, so you will not hear of every change";
             case MECHANICS -> "";
-            case TAKEN, NEW_LABEL, SILENCED, ONLY_CANCELS, WITHDRAWN_AT, STANDS_IN, ASKS, HANDED_ON -> one.phrase();
+            case TAKEN, NEW_LABEL, SILENCED, ONLY_CANCELS, WITHDRAWN_AT, STANDS_IN, ANY_TYPE, ASKS, HANDED_ON ->
+                one.phrase();
         };
     }
 

@@ -36,6 +36,8 @@ public record Circumstance(Kind kind, String phrase, String value) {
         AFFECTS_TEAM,
         /** The person is notified in place of another. The value is the reason in few words, such as {@code ann cannot be reached}. */
         STANDS_IN,
+        /** The alert's group spans types, so its message also takes those of other types that are due with it. */
+        ANY_TYPE,
         /** The alert has begun to flap. */
         FLAPS,
         /** The phrase explains why Tocsin notifies now, and says nothing about the fault. */

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * One change of an alert for one receiver, with all delivery attempts. Unique by alert, revision and receiver.
@@ -196,6 +197,26 @@ public record Notification(
                 nextAttemptAt,
                 attempts,
                 null);
+    }
+
+    /** The same with one more circumstance. */
+    public Notification stating(Circumstance more) {
+        return new Notification(
+                alert,
+                receiver,
+                change,
+                reason,
+                detail,
+                first,
+                answered,
+                routed,
+                spared,
+                createdAt,
+                state,
+                stateDetail,
+                nextAttemptAt,
+                attempts,
+                Stream.concat(circumstances.stream(), Stream.of(more)).toList());
     }
 
     /** The same with another {@link #reason}. */

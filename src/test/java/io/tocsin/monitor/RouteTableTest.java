@@ -36,6 +36,7 @@ class RouteTableTest extends SharedRulesFixture {
             team=both,,,db-chat,ann after 3m every 3m,,yes
             team=both,,,day,bob after 6m,,
             team=split,,,db-chat,,env,
+            team=host,,,db-chat,,node any_type,
             team=gone,,,db-pgr,db-pgr after 1m every 1m,,
             team=late,,,db-pgr,day after 20m,,
             team=hush,,,db-pgr,never,,
@@ -231,6 +232,39 @@ class RouteTableTest extends SharedRulesFixture {
                 .extracting(one -> Duration.between(MonitorFixture.START, one.nextAttemptAt())
                         .toSeconds())
                 .containsExactly(0L, 1L, 30L, 130L, 101L, 130L);
+    }
+
+    private void putOfType(double second, String node, String team, String type) {
+        Head head = Head.of("default", node, MonitorFixture.at(second), Duration.ofHours(12));
+        fixture.put(second, new Metric(head.labelled(Map.of("team", team)), type, WARNING));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"host, 0 30 30 3", "split, 0 1 2 30"})
+    void anyTypeMakesOneGroupOfTheAlertsOfANode(String team, String dueSeconds) {
+        putOfType(0, "n1", team, "load");
+        putOfType(1, "n1", team, "swap");
+        putOfType(2, "n1", team, "errors");
+        putOfType(3, "n2", team, "load");
+        assertThat(fixture.notifications)
+                .filteredOn(one -> one.receiver().equals("db-chat"))
+                .extracting(one -> ""
+                        + Duration.between(MonitorFixture.START, one.nextAttemptAt())
+                                .toSeconds())
+                .containsExactly(dueSeconds.split(" "));
+    }
+
+    @Test
+    void anyTypeMakesOneIncidentOfThem() {
+        fixture.keepIncidents(0, "db-chat");
+        putOfType(0, "n1", "host", "load");
+        putOfType(1, "n2", "host", "load");
+        putOfType(2, "n1", "host", "swap");
+        List<String> incidents = fixture.notifications.stream()
+                .filter(one -> one.receiver().equals("db-chat"))
+                .map(one -> one.alert().incidentId())
+                .toList();
+        assertThat(incidents.get(0)).isEqualTo(incidents.get(2)).isNotEqualTo(incidents.get(1));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.Route;
 import io.tocsin.model.Severity;
 import io.tocsin.silence.MatcherSet;
+import io.tocsin.tracking.GroupKey;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -139,11 +140,14 @@ public record RowRouting(Alert alert, List<RowTarget> targets, List<List<RowTarg
     }
 
     private String group(RowTarget target) {
+        String spansTypes = target.groupBy().contains(GroupKey.ANY_TYPE) ? GroupKey.ANY_TYPE : "";
         return target.groupBy().isEmpty()
                 ? ""
-                : target.groupBy().stream()
-                        .map(label -> label + "=" + MatcherSet.label(alert, label))
-                        .toList()
-                        .toString();
+                : spansTypes
+                        + target.groupBy().stream()
+                                .filter(label -> !label.equals(GroupKey.ANY_TYPE))
+                                .map(label -> label + "=" + MatcherSet.label(alert, label))
+                                .toList()
+                                .toString();
     }
 }

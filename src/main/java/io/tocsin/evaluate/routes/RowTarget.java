@@ -14,7 +14,7 @@ import java.util.Set;
  * @param rule the name of the row as a rule
  * @param receivers names of receivers, rotas and people; empty for {@code nobody}
  * @param groupWait as {@link io.tocsin.model.Route#grouping}
- * @param groupBy the labels in which the alerts of a group are equal, beside type and cluster
+ * @param groupBy the labels in which the alerts of a group are equal, beside type and cluster; may have {@code any_type}
  * @param escalation empty for {@code never}; null if the row leaves it to the shipped rules
  * @param delay how long its first notification waits; zero for not at all
  * @param heartbeat whether its repeating steps stop while the sender of the alert is silent

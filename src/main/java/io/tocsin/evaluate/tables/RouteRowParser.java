@@ -14,6 +14,7 @@ import io.tocsin.model.Limit;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
+import io.tocsin.tracking.GroupKey;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -255,16 +256,21 @@ final class RouteRowParser {
                 .toList();
     }
 
-    /** The alerts of a group always have one type and cluster. */
+    /** The alerts of a group always have one cluster, and one type unless the cell says otherwise. */
     private static List<String> groupBy(String cell) {
         List<String> labels = new ArrayList<>(cell.equalsIgnoreCase("none") ? List.of() : words(cell));
         for (String label : labels) {
             if (label.equalsIgnoreCase("none") || !label.matches("[\\p{L}_][^=!~\"|;]*")) {
-                throw new IllegalArgumentException(
-                        quoted(label) + " is not the name of a label; write names with spaces between them, or none");
+                throw new IllegalArgumentException(quoted(label)
+                        + " is not the name of a label; write names with spaces between them, which may include "
+                        + GroupKey.ANY_TYPE + ", or none");
             }
         }
-        labels.remove("alertname");
+        labels.replaceAll(label -> label.equalsIgnoreCase(GroupKey.ANY_TYPE) ? GroupKey.ANY_TYPE : label);
+        if (labels.remove("alertname") && labels.contains(GroupKey.ANY_TYPE)) {
+            throw new IllegalArgumentException(
+                    "alertname keeps the types apart, and " + GroupKey.ANY_TYPE + " joins them; write one of the two");
+        }
         labels.sort(null);
         return labels;
     }

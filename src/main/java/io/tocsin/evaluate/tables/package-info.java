@@ -1,6 +1,6 @@
 /**
  * Reads and checks limit tables, routing tables and tables of exceptions. This package may import only {@code model},
- * {@code sources}, {@code display}, {@code labels}, {@code evaluate.parse}, {@code evaluate.routes} and
+ * {@code tracking}, {@code sources}, {@code display}, {@code labels}, {@code evaluate.parse}, {@code evaluate.routes} and
  * {@code evaluate.exceptions}.
  *
  * <h2>Where things are</h2>

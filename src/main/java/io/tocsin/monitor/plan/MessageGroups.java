@@ -4,6 +4,8 @@ import io.tocsin.model.Route;
 import io.tocsin.sources.WebhookAlert;
 import io.tocsin.tracking.ChangeKind;
 import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Circumstance;
+import io.tocsin.tracking.GroupKey;
 import io.tocsin.tracking.Notification;
 import io.tocsin.tracking.NotificationState;
 import java.time.Duration;
@@ -91,11 +93,12 @@ public final class MessageGroups {
     }
 
     private static List<String> key(Notification one, String group) {
-        return List.of(one.receiver(), one.alert().alertType(), group);
+        return List.of(one.receiver(), GroupKey.of(one.alert(), group));
     }
 
     /** The end of an alert waits for that of others while they are open. */
-    private Notification end(Notification one) {
+    private Notification end(Notification ended) {
+        Notification one = marked(ended, groups.getOrDefault(List.of(ended.receiver(), ended.alertId()), ""));
         List<String> key = endKey(one);
         Announced told = leave(one, key);
         if (told == null) {
@@ -146,13 +149,21 @@ public final class MessageGroups {
         Batch before = batches.get(key);
         if (before == null || before.last.plus(within).isBefore(now)) {
             batches.put(key, new Batch(now, within, now.plus(within), false), now);
-            return one;
+            return marked(one, group);
+        }
+        if (GroupKey.spansTypes(group) && !before.waits && before.last.equals(now)) {
+            // what fires together with the first alert of a host is in its message
+            return marked(one, group);
         }
         // a row with a longer group_wait may have begun the batch
         Instant latest = now.plus(within);
         Instant due = before.due.isAfter(now) && before.due.isBefore(latest) ? before.due : latest;
         batches.put(key, new Batch(now, within, due, true), now);
-        return notBefore(one, due);
+        return notBefore(marked(one, group), due);
+    }
+
+    private static Notification marked(Notification one, String group) {
+        return GroupKey.spansTypes(group) ? one.stating(Circumstance.of(Circumstance.Kind.ANY_TYPE)) : one;
     }
 
     /** A notification may wait for an acknowledgement, or for the end of quiet hours, longer than for others. */

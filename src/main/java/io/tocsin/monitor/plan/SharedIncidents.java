@@ -9,6 +9,7 @@ import io.tocsin.store.outbox.DeliveryPlan;
 import io.tocsin.tracking.AffectedTeam;
 import io.tocsin.tracking.AlertPhase;
 import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.GroupKey;
 import io.tocsin.tracking.Notification;
 import io.tocsin.tracking.NotificationState;
 import io.tocsin.tracking.StoredAlert;
@@ -156,11 +157,9 @@ public final class SharedIncidents {
             return life;
         }
         // at a receiver of its own, the incident can be acknowledged while it goes on elsewhere
-        List<Object> key = List.of(
-                alert.alertType(),
-                routes.stream()
-                        .map(route -> route.receiver() + WebhookAlert.group(alert, route.group()))
-                        .collect(Collectors.toSet()));
+        List<Object> key = List.of(routes.stream()
+                .map(route -> route.receiver() + "\n" + GroupKey.of(alert, WebhookAlert.group(alert, route.group())))
+                .collect(Collectors.toSet()));
         Latest last = latest.get(key);
         Members group = last == null ? null : members.get(last.incident);
         if (group != null

@@ -10,6 +10,7 @@ import io.tocsin.platform.json.JavaName;
 import io.tocsin.platform.json.Required;
 import io.tocsin.sources.WebhookAlert;
 import io.tocsin.tracking.EscalationSchedule;
+import io.tocsin.tracking.GroupKey;
 import io.tocsin.tracking.StoredAlert;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,8 +61,7 @@ public record NotifiedAlert(
                 String.join(
                         "\n",
                         alert.cluster(),
-                        alert.alertType(),
-                        PageAlert.is(alert) ? alert.subject() : WebhookAlert.group(alert, groupBy)),
+                        GroupKey.of(alert, PageAlert.is(alert) ? alert.subject() : WebhookAlert.group(alert, groupBy))),
                 groupWait.compareTo(LEAST_WITHIN) > 0 ? groupWait : LEAST_WITHIN,
                 Text.cut(Headline.of(alert), TITLE),
                 alert.severity(),

@@ -10,6 +10,7 @@ import io.tocsin.store.outbox.DeliveryPlan;
 import io.tocsin.store.outbox.MergedTriggers;
 import io.tocsin.tracking.ChangeKind;
 import io.tocsin.tracking.ChangeReason;
+import io.tocsin.tracking.Circumstance;
 import io.tocsin.tracking.Notification;
 import io.tocsin.tracking.NotificationState;
 import io.vertx.core.Future;
@@ -258,7 +259,7 @@ final class DeliveryAttempts {
                 : grouped(notifications);
     }
 
-    /** One message for each notification, or for those of a type of alert that waited for one another. */
+    /** One message for each notification, or for those of a type of alert that waited for one another, or of groups that span types. */
     private List<List<Notification>> grouped(List<Notification> notifications) {
         List<List<Notification>> messages = new ArrayList<>();
         Map<List<String>, List<Notification>> groups = new HashMap<>();
@@ -267,9 +268,14 @@ final class DeliveryAttempts {
                     && one.attempts().isEmpty()
                     && one.nextAttemptAt() != null
                     && one.nextAttemptAt().isAfter(one.createdAt());
-            if (waited && receiver.digest() > 1) {
+            boolean spansTypes =
+                    one.has(Circumstance.Kind.ANY_TYPE) && one.attempts().isEmpty();
+            if ((waited || spansTypes) && receiver.digest() > 1) {
                 groups.computeIfAbsent(
-                                List.of(one.alert().cluster(), one.alert().alertType()), any -> {
+                                List.of(
+                                        one.alert().cluster(),
+                                        spansTypes ? "" : one.alert().alertType()),
+                                any -> {
                                     List<Notification> message = new ArrayList<>();
                                     messages.add(message);
                                     return message;

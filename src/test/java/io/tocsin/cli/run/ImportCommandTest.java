@@ -247,6 +247,15 @@ class ImportCommandTest {
         assertThat(result.code()).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {"[instance]; ,instance any_type,", "[alertname, instance]; ,instance,"})
+    void groupWithoutAlertnameSpansTypes(String list, String cell) throws IOException {
+        importText("route: {receiver: ops, group_by: " + list + "}¶" + RECEIVERS);
+        assertThat(written(TABLE)).contains(cell);
+    }
+
     @Test
     void missingSeverityAndClusterAreSeenAsInAlertmanager() throws IOException {
         var result = importText("route: {receiver: none, routes: [{match: {severity: warning}, receiver: ops},"

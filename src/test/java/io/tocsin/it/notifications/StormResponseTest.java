@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,27 @@ class StormResponseTest {
                 .filter(event -> event.containsKey("payload"))
                 .map(event -> event.getJsonObject("payload").getString("class"))
                 .toList();
+    }
+
+    private void broken(String... components) {
+        List<JsonObject> readings = Stream.of(components)
+                .map(one -> reading("db-1", one, "unhealthy"))
+                .toList();
+        Answer answer = http.post("/api/v1/telemetry", "application/json", new JsonArray(readings).encode());
+        assertThat(answer.status()).as(answer.body()).isEqualTo(202);
+    }
+
+    @Test
+    void alertsOfOneHostShareTheirMessagesWhateverTheirTypes() throws Exception {
+        start("node=db-1,phone,node any_type,,never");
+        broken("disk", "db", "queue", "cache");
+        await().until(() -> !phone.received().isEmpty());
+        assertThat(phone.last().body()).contains("disk is", "db is", "queue is", "cache is");
+
+        clock.advance(Duration.ofSeconds(5));
+        broken("swap", "clock");
+        eventually(() -> assertThat(phone.received()).hasSize(2));
+        assertThat(phone.last().body()).contains("swap is", "clock is");
     }
 
     @Test

@@ -192,11 +192,6 @@ record SourceRoute(
             if (labels.removeIf(label -> !GROUP_LABEL.matcher(label).matches())) {
                 notes.add(list, "a name that a row cannot have is left out");
             }
-            if (!labels.contains("alertname")) {
-                notes.add(
-                        list,
-                        "has no alertname, but the alerts of a group always have one name and cluster, except at webhook_configs");
-            }
             return labels;
         }
 

@@ -3,6 +3,7 @@ package io.tocsin.cli.run.importer;
 import io.tocsin.cli.run.importer.FlatRoutes.Purpose;
 import io.tocsin.cli.run.importer.FlatRoutes.Row;
 import io.tocsin.model.Text;
+import io.tocsin.tracking.GroupKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes rows as a table of routes, with only the columns that they need, each below a comment that names its route. */
 final class TableText {
@@ -114,7 +116,9 @@ final class TableText {
     private static String groupBy(List<String> labels) {
         return labels.contains(SourceRoute.Timing.ALL_LABELS)
                 ? "none"
-                : labels.stream()
+                : Stream.concat(
+                                labels.stream(),
+                                Stream.of(labels.contains("alertname") ? "alertname" : GroupKey.ANY_TYPE))
                         .filter(label -> !label.equals("alertname") && !label.equals("cluster"))
                         .collect(Collectors.joining(" "));
     }
