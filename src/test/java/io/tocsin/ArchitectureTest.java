@@ -591,6 +591,7 @@ class ArchitectureTest {
         String neighbours = "a part of the monitor names each part that it uses, so that it can fetch no other";
         Map<String, String> reasons = Map.ofEntries(
                 Map.entry("MonitorParts", "builds the parts of a monitor from all that it starts with"),
+                Map.entry("AlertFacts", "all that paging knows of an alert, each read by name"),
                 Map.entry("AlertDeadlines", neighbours),
                 Map.entry("AlertEscalator", neighbours),
                 Map.entry("AlertNotifications", neighbours),

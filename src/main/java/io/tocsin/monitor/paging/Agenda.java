@@ -123,9 +123,7 @@ final class Agenda {
         List<Object> found = new ArrayList<>();
         alert.links().stream().map(Link::cause).map(byKey).forEach(found::add);
         alert.outlasted.stream().map(byKey).forEach(found::add);
-        if (alert.titleTie != null) {
-            found.add(byKey.apply(alert.titleTie.title()));
-        }
+        alert.ties().map(Tie::title).map(byKey).forEach(found::add);
         if (alert.facts != null && alert.facts.group() != null) {
             found.add(new GroupName(alert.facts.group().name()));
         }

@@ -5,22 +5,41 @@ import io.tocsin.model.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * One alert as the rules see it now. It is all that paging knows of the rest of the monitor.
  *
  * @param severity its severity, or the one with which it would fire
+ * @param coming the severity that it gets when its running holds are over
  * @param state whether it is open, and whether it still fails
  * @param muted whether it is silenced, in maintenance or inhibited
  * @param rows whom it notifies; an outage has none, as its servers notify their own people
+ * @param people whom the names in its rows stand for; any other name is a receiver
  * @param links its possible causes, the preferred one first
+ * @param drain for how long its windows still show a fault after any repair
  * @param group the alert group in which it shares an incident with others; null for none
  */
-public record AlertFacts(Severity severity, State state, boolean muted, List<Row> rows, List<Link> links, Group group) {
+public record AlertFacts(
+        Severity severity,
+        Severity coming,
+        State state,
+        boolean muted,
+        List<Row> rows,
+        Map<String, Addressee> people,
+        List<Link> links,
+        Duration drain,
+        Group group) {
     public AlertFacts {
         rows = List.copyOf(rows);
+        people = Map.copyOf(people);
         links = List.copyOf(links);
+    }
+
+    Addressee addressee(String name) {
+        Addressee known = people.get(name);
+        return known == null ? Addressee.of(name) : known;
     }
 
     /** How far an alert has come. */
@@ -29,6 +48,8 @@ public record AlertFacts(Severity severity, State state, boolean muted, List<Row
         PENDING,
         /** It is open, and its readings are bad. */
         FAILING,
+        /** Its last readings were bad, but are from before the repair of its cause. It is not known to be back, and pages nobody. */
+        UNCONFIRMED,
         /** It is open, but its readings are normal: it flaps, drains or waits for its resolve delay. */
         CALM
     }
@@ -84,7 +105,11 @@ public record AlertFacts(Severity severity, State state, boolean muted, List<Row
      * An alert group.
      *
      * @param name the same for all its alerts
-     * @param interval how long after a page about the group this alert waits for others
+     * @param waits by receiver, how long after a page about the group this alert waits for others; no entry for not at all
      */
-    public record Group(String name, Duration interval) {}
+    public record Group(String name, Map<String, Duration> waits) {
+        public Group {
+            waits = Map.copyOf(waits);
+        }
+    }
 }

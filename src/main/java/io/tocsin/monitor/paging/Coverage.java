@@ -4,13 +4,14 @@ import io.tocsin.monitor.paging.AlertFacts.Certainty;
 import io.tocsin.monitor.paging.AlertFacts.Row;
 import io.tocsin.monitor.paging.TrackedAlert.Cover;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Rule 4: a response covers what its message has named, at the severity that it has shown.
@@ -29,12 +30,18 @@ final class Coverage {
     private final Round round;
     private final Incidents incidents;
     private final Map<Wave, Cover> waves = new HashMap<>();
-    private final Map<TrackedAlert, List<TrackedAlert>> byRoot;
+
+    /** The certain consequences of each alert. */
+    private final Map<TrackedAlert, List<TrackedAlert>> consequences = new HashMap<>();
 
     private Coverage(Round round, Incidents incidents) {
         this.round = round;
         this.incidents = incidents;
-        byRoot = round.open.stream().collect(Collectors.groupingBy(incidents::root));
+        round.open.forEach(alert -> alert.links().stream()
+                .filter(link -> link.certainty() == Certainty.CERTAIN)
+                .forEach(link -> consequences
+                        .computeIfAbsent(round.alert(link.cause()), _ -> new ArrayList<>())
+                        .add(alert)));
         round.open.stream()
                 .filter(this::standsForItsWave)
                 .sorted(Comparator.comparing(alert -> alert.rank))
@@ -42,15 +49,27 @@ final class Coverage {
     }
 
     /**
-     * Whether the response to an alert reaches the rest of its wave. That of a certain consequence does so only if its own people gave it. Say
+     * Whether the response to an alert reaches the rest of its wave. It does if its present people gave it, or those of its cause. Say
      * that the database team acknowledges its server behind a dead switch, and with it the shop's program on that server. That says nothing about
      * the shop's own servers behind the switch.
      */
     private boolean standsForItsWave(TrackedAlert alert) {
-        return alert.cover != null
-                && (incidents.certainCauses(alert).findAny().isEmpty()
-                        || round.route(alert)
-                                .contains(alert.cover.response().message().page().receiver));
+        if (alert.cover == null || !hasShownItsWave(alert)) {
+            return false;
+        }
+        Message read = alert.cover.response().message();
+        return round.receivers(alert).contains(read.page().receiver)
+                || read.names().containsKey(incidents.root(alert).key)
+                        && incidents.certainCauses(alert).findAny().isEmpty();
+    }
+
+    /** Whoever acknowledges one server has not taken on the outage that follows. */
+    private boolean hasShownItsWave(TrackedAlert alert) {
+        Message read = alert.cover.response().message();
+        String heading = read.headings().getOrDefault(alert.key, read.title());
+        return incidents.chain(alert, Certainty.WAVE).stream()
+                .filter(cause -> !incidents.chain(alert, Certainty.CERTAIN).contains(cause))
+                .anyMatch(cause -> cause.key.equals(heading));
     }
 
     /**
@@ -60,14 +79,26 @@ final class Coverage {
      */
     static void respond(Response response, TrackedAlert alert, Predicate<String> exists) {
         Rank shown = response.message().names().get(alert.key);
-        Tie tie = response.message().page().ties.get(alert.key);
-        if ((alert.facts != null || alert.titleTie != null)
+        Page page = response.message().page();
+        List<Tie> ties = Stream.concat(
+                        page.ties(alert.key).stream(), page.explains.stream().filter(_ -> page.title.equals(alert.key)))
+                .toList();
+        if (!response.permitted().test(alert.key)) {
+            return;
+        }
+        if (alert.facts == null) {
+            alert.forgetClock();
+        }
+        if ((alert.facts != null || alert.ties().findAny().isPresent())
                 && alert.cover == null
                 && shown.isAtLeast(alert.rank)
-                && (tie == null || !alert.outlasted.contains(tie.title()))) {
-            alert.cover = new Cover(response, shown, response.at());
+                && ties.stream().map(Tie::title).noneMatch(alert.outlasted::contains)) {
             // whoever responds after the end of the title has taken on the rest
-            alert.titleTie = tie != null && exists.test(tie.title()) ? tie : null;
+            alert.cover = new Cover(
+                    response,
+                    shown,
+                    response.at(),
+                    ties.stream().filter(tie -> exists.test(tie.title())).toList());
         }
     }
 
@@ -75,6 +106,10 @@ final class Coverage {
     static void extend(Round round, Incidents incidents) {
         if (round.open.stream().anyMatch(alert -> alert.cover != null)) {
             Coverage coverage = new Coverage(round, incidents);
+            round.open.stream()
+                    .filter(cause -> cause.restsOnConsequences
+                            && coverage.equallySevere(cause).stream().anyMatch(coverage::staysUncovered))
+                    .forEach(cause -> cause.uncover(round.now.instant));
             round.open.stream()
                     .filter(TrackedAlert::needsResponse)
                     .sorted(Comparator.comparing(
@@ -84,33 +119,68 @@ final class Coverage {
         }
     }
 
+    private boolean staysUncovered(TrackedAlert alert) {
+        if (alert.needsResponse()) {
+            extendTo(alert);
+        }
+        return alert.needsResponse();
+    }
+
     private void extendTo(TrackedAlert alert) {
-        incidents.certainCauses(alert).forEach(cause -> offer(cause.cover, alert, cause));
+        incidents
+                .certainCauses(alert)
+                .filter(cause -> !cause.restsOnConsequences)
+                .forEach(cause -> offer(cause.cover, alert, cause));
+        incidents.chain(alert, Certainty.WAVE).stream()
+                .filter(cause -> cause.cover != null
+                        && cause.cover.response().message().names().containsKey(cause.key)
+                        && cause.cover.response().counted().test(alert.key))
+                .forEach(cause -> offer(cause.cover, alert, cause));
         TrackedAlert root = incidents.root(alert);
         if (root != alert) {
             Cover ofWave = waves.get(wave(alert));
             if (ofWave != null
+                    && !isLateCause(alert, ofWave.response().message())
                     && !alert.fired.isAfter(ofWave.response().message().at().plus(WAVE))) {
                 offer(ofWave, alert, root);
             }
-        } else if (!alert.facts.rows().isEmpty() && alert.facts.rows().stream().allMatch(Row::fallback)) {
+        } else if (alert.isConfirmed()
+                && !alert.facts.rows().isEmpty()
+                && alert.facts.rows().stream().allMatch(Row::fallback)) {
             coverByConsequences(alert);
         }
     }
 
+    /** Whoever has read that a server no longer reports has not read that it is dead. */
+    private boolean isLateCause(TrackedAlert alert, Message read) {
+        return alert.fired.isAfter(read.at())
+                && consequences.getOrDefault(alert, List.of()).stream().anyMatch(one -> !one.opened.isAfter(read.at()));
+    }
+
     private void coverByConsequences(TrackedAlert cause) {
-        List<TrackedAlert> consequences = byRoot.get(cause).stream()
-                .filter(one -> one != cause && !one.muted && one.rank.isAtLeast(cause.rank))
-                .filter(one -> !round.route(one).isEmpty())
-                .toList();
+        List<TrackedAlert> consequences = equallySevere(cause);
         if (consequences.stream().allMatch(one -> one.cover != null)) {
             for (TrackedAlert one : consequences) {
                 Message answered = one.cover.response().message();
                 if (answered.title().equals(cause.key) && !answered.page().over) {
                     offer(one.cover, cause, cause);
+                    cause.restsOnConsequences = cause.cover != null;
                 }
             }
         }
+    }
+
+    /** The consequences of a cause that have people to page. One that is normal for the moment counts, as nobody has taken it on. */
+    private List<TrackedAlert> equallySevere(TrackedAlert cause) {
+        return round.open.stream()
+                .filter(one -> one != cause && !one.muted && one.rank.isAtLeast(cause.rank))
+                .filter(one -> incidents.root(one) == cause
+                        || one.ties().anyMatch(tie -> tie.title().equals(cause.key))
+                        || one.links().stream()
+                                .anyMatch(
+                                        link -> link.cause().equals(cause.key) && link.certainty() != Certainty.LIKELY))
+                .filter(one -> !round.route(one).isEmpty())
+                .toList();
     }
 
     /** The first offer that is severe enough counts, unless the alert has been released from that title. */
@@ -118,9 +188,9 @@ final class Coverage {
         if (cover != null
                 && alert.cover == null
                 && cover.rank().isAtLeast(alert.rank)
+                && cover.response().permitted().test(alert.key)
                 && !alert.outlasted.contains(title.key)) {
-            alert.cover = new Cover(cover.response(), alert.rank, round.now.instant);
-            alert.titleTie = incidents.tie(alert, title);
+            alert.cover = new Cover(cover.response(), alert.rank, round.now.instant, incidents.ties(alert, title));
         }
     }
 

@@ -3,12 +3,14 @@ package io.tocsin.monitor.paging;
 import io.tocsin.monitor.paging.AlertFacts.Certainty;
 import io.tocsin.monitor.paging.AlertFacts.Link;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +62,18 @@ final class Incidents {
         return chain;
     }
 
+    /** The same without the outages and places that have begun more than five minutes before the alert, as it is no part of their wave. */
+    List<TrackedAlert> recentCauses(TrackedAlert alert, Certainty atLeast) {
+        List<TrackedAlert> chain = chain(alert, atLeast);
+        Instant began = chain(alert, Certainty.CERTAIN).getLast().fired;
+        return IntStream.range(0, chain.size())
+                .filter(i -> i == 0
+                        || followed.get(chain.get(i - 1)).certainty() != Certainty.WAVE
+                        || !began.isAfter(chain.get(i).fired.plus(Sharing.SPAN)))
+                .mapToObj(chain::get)
+                .toList();
+    }
+
     /** The causes of which an alert is certainly a part, the nearest first. */
     Stream<TrackedAlert> certainCauses(TrackedAlert alert) {
         return chain(alert, Certainty.CERTAIN).stream().skip(1);
@@ -97,14 +111,44 @@ final class Incidents {
         return other != null && other != top(alert);
     }
 
-    /** How an alert depends on a title under which it is shown; null if it does not, as in a mere alert group. */
-    Tie tie(TrackedAlert alert, TrackedAlert title) {
-        TrackedAlert cause = top(alert) == top(title) || alert.isPending() ? title : top(alert);
+    /** The title of a page, or for an alert that is only grouped with that, its own highest cause that pages. */
+    String heading(TrackedAlert alert, Page page) {
+        return !isOnlyGrouped(alert, page)
+                ? page.title
+                : chain(alert, Certainty.LIKELY).reversed().stream()
+                        .filter(cause -> cause.needsResponse() && cause.failing)
+                        .map(cause -> cause.key)
+                        .findFirst()
+                        .orElse(page.title);
+    }
+
+    /** How an alert depends on a title under which it is shown, and on its certain causes. The trees of a mere alert group do not on each other. */
+    List<Tie> ties(TrackedAlert alert, TrackedAlert title) {
+        TrackedAlert shownUnder = top(alert) == top(title) || alert.isPendingAt(title.rank) ? title : top(alert);
+        // beside a title that is not above it, a quiet message has shown it under its own cause
+        boolean isBeside = !chain(alert, Certainty.LIKELY).contains(shownUnder);
+        Stream<TrackedAlert> causes = isBeside ? recentCauses(alert, Certainty.WAVE).stream() : certainCauses(alert);
+        return Stream.concat(causes, Stream.of(shownUnder))
+                .filter(other -> other != alert)
+                .distinct()
+                .map(other -> new Tie(other.key, recovery(alert, other)))
+                .toList();
+    }
+
+    Duration recovery(TrackedAlert alert, TrackedAlert title) {
+        if (root(alert) == root(title) && !chain(alert, Certainty.WAVE).contains(title)) {
+            return null;
+        }
+        // behind a certain cause, only the links up to it count
+        Stream<Link> own = root(alert) == root(title)
+                ? chain(alert, Certainty.WAVE).stream()
+                        .takeWhile(one -> one != title)
+                        .map(followed::get)
+                : chain(alert, Certainty.WAVE).stream().flatMap(one -> one.links().stream());
         Stream<Link> back = title.links().stream().filter(link -> link.cause().equals(alert.key));
-        Duration recovery = Stream.concat(alert.links().stream(), back)
-                .map(Link::recovery)
+        Duration drain = root(alert) == root(title) ? Duration.ZERO : alert.facts.drain();
+        return Stream.concat(Stream.concat(own, back).map(Link::recovery), Stream.of(drain))
                 .max(Comparator.naturalOrder())
-                .orElse(Duration.ZERO);
-        return cause == alert ? null : new Tie(cause.key, recovery);
+                .orElseThrow();
     }
 }

@@ -52,13 +52,13 @@ final class LastWords {
             word = members.stream().anyMatch(TrackedAlert::needsResponse) ? page.lastWord : Kind.TAKEN;
         }
         boolean isNews = word != page.lastWord || word == Kind.PARTLY_RESOLVED && !page.failing.containsAll(failing);
+        if (page.lastWord == Kind.PARTLY_RESOLVED && word == Kind.RESOLVED) {
+            // what was not back may have rung anew instead
+            isNews = members.stream().anyMatch(alert -> page.failing.contains(alert.key));
+        }
         // a person whose alerts have all moved on to a later page is told of their end there
         if (isNews && (keepsIncidents || !members.isEmpty())) {
-            Map<String, Rank> names = ranks(members);
-            // a title that is still open is not called resolved
-            boolean needsOtherTitle = word == Kind.RESOLVED && !page.over && !names.isEmpty();
-            String title = needsOtherTitle ? Collections.min(names.keySet()) : page.title;
-            round.send(new Message(round.now.instant, page, word, title, names, failing));
+            send(round, page, word, members, failing);
             page.failing = failing;
         }
         page.lastWord = word;
@@ -73,8 +73,23 @@ final class LastWords {
         }
     }
 
+    /** An alert that is still open is not called resolved, nor one taken that still asks for a response. */
+    private static void send(Round round, Page page, Kind word, List<TrackedAlert> members, Set<String> failing) {
+        Map<String, String> headings = new HashMap<>();
+        for (TrackedAlert alert : members) {
+            TrackedAlert heading = round.alert(page.headings.getOrDefault(alert.key, page.title));
+            boolean isTrue = word == Kind.TAKEN ? !heading.needsResponse() : !heading.isOpen();
+            headings.put(alert.key, word == Kind.PARTLY_RESOLVED ? page.title : isTrue ? heading.key : alert.key);
+        }
+        boolean keepsTitle = members.isEmpty() || headings.containsValue(page.title);
+        String title = keepsTitle ? page.title : Collections.min(headings.values());
+        round.send(new Message(
+                round.now.instant, page, word, Message.Occasion.NEWS, title, ranks(members), headings, failing));
+    }
+
     /**
-     * Tells a team once that somebody outside it has taken on its alerts before they could page it.
+     * Adds an alert that was covered before it could page to the receiver's page of its tree, so that the end of that names it. A team without
+     * such a page is told once that somebody outside it has taken on its alerts.
      *
      * @param top the top of the tree of the covered alert
      * @param due all alerts of that tree for which the turn of the receiver has come
@@ -82,9 +97,7 @@ final class LastWords {
     static void tellTakenByOthers(
             Round round, String receiver, TrackedAlert covered, TrackedAlert top, List<TrackedAlert> due) {
         String responder = covered.cover.response().message().page().receiver;
-        if (round.route(covered).contains(responder) || round.keepsIncidents(receiver)) {
-            return;
-        }
+        boolean needsNoWord = round.receivers(covered).contains(responder) || round.keepsIncidents(receiver);
         List<TrackedAlert> taken =
                 due.stream().filter(alert -> alert.cover != null).toList();
         Page page = taken.stream()
@@ -92,13 +105,16 @@ final class LastWords {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElseGet(() -> {
+                    if (needsNoWord) {
+                        return null;
+                    }
                     Page quiet = round.newPage(receiver, top.key, Map.of(), Set.of());
                     quiet.lastWord = Kind.TAKEN;
-                    round.send(quiet, Kind.TAKEN, ranks(taken));
+                    send(round, quiet, Kind.TAKEN, taken, Set.of());
                     return quiet;
                 });
         taken.stream()
-                .filter(alert -> alert.entry(receiver).page() == null)
+                .filter(alert -> page != null && alert.entry(receiver).page() == null)
                 .forEach(alert ->
                         alert.ledger.put(receiver, alert.entry(receiver).withPage(page)));
     }

@@ -2,6 +2,8 @@ package io.tocsin.monitor.paging;
 
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -24,13 +26,25 @@ public final class Page {
     final Set<String> own;
 
     /** How each of its alerts, other than the title, depends on the title. */
-    final Map<String, Tie> ties = new HashMap<>();
+    final Map<String, List<Tie>> ties = new HashMap<>();
+
+    /** For each of its alerts, the title under which it is listed. The trees of a mere alert group each have their own. */
+    final Map<String, String> headings = new HashMap<>();
+
+    /** The alerts and waves of which a quiet message has told since. */
+    final Set<String> toldQuietly = new HashSet<>();
 
     /** The highest severity for which it was owed. */
     Rank rank = Rank.NONE;
 
     /** What its receiver was last told of it; null while it still asks for a response. */
     Message.Kind lastWord;
+
+    /** When a step has last repeated it, which only happens to an incident. */
+    Instant repeatedAt;
+
+    /** The more severe alerts whose cause its title was said to be, while the hold of the title for that severity was running. */
+    List<Tie> explains = List.of();
 
     /** Whether its title has ended. */
     boolean over;
@@ -42,6 +56,7 @@ public final class Page {
         this.number = number;
         this.receiver = receiver;
         this.at = at;
+        this.repeatedAt = at;
         this.title = title;
         this.names = Map.copyOf(names);
         this.own = Set.copyOf(own);
@@ -50,6 +65,11 @@ public final class Page {
     /** The name that is paged. */
     public String receiver() {
         return receiver;
+    }
+
+    /** The key of the alert in its heading. */
+    public String title() {
+        return title;
     }
 
     /** The alerts for which its receiver is asked. It shows the others because they follow from these. */
@@ -62,8 +82,12 @@ public final class Page {
         return names.getOrDefault(alert.key, Rank.NONE).isAtLeast(alert.rank);
     }
 
-    /** Notes how an alert depends on the title; null if it does not. */
-    void tie(String key, Tie tie) {
-        ties.compute(key, (_, _) -> tie);
+    /** Whether its receiver has read of an alert, in a heading or as one of the page's own. */
+    boolean hasShown(TrackedAlert alert) {
+        return title.equals(alert.key) || hasNamed(alert) || toldQuietly.contains(alert.key);
+    }
+
+    List<Tie> ties(String key) {
+        return ties.getOrDefault(key, List.of());
     }
 }

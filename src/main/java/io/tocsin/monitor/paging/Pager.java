@@ -65,11 +65,16 @@ public final class Pager {
         }
     }
 
-    /** Ends a response before its time, for all the alerts that it covers. */
-    public void withdraw(Response response, Instant now) {
+    /**
+     * Ends a response before its time, for all the alerts that it covers.
+     *
+     * @param passedOnBy the receivers of the person who passes them on, and is not paged before the next step; otherwise empty
+     */
+    public void withdraw(Response response, Set<String> passedOnBy, Instant now) {
         for (TrackedAlert alert : alerts.values()) {
             if (alert.cover != null && alert.cover.response().equals(response)) {
                 alert.uncover(now);
+                passedOnBy.forEach(receiver -> alert.passedOn.put(receiver, now));
                 changed.add(alert);
             }
         }

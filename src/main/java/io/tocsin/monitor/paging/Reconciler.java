@@ -4,6 +4,7 @@ import io.tocsin.monitor.paging.AlertFacts.Certainty;
 import io.tocsin.monitor.paging.Message.Kind;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -44,10 +45,9 @@ final class Reconciler {
         this.receiver = receiver;
         this.keepsIncidents = round.keepsIncidents(receiver);
         for (TrackedAlert alert : routed) {
-            Instant due = round.dues(alert).get(receiver);
+            Due due = round.dues(alert).get(receiver);
             if (due != null) {
-                // PagerDuty escalates by itself, so it is due only once
-                dues.put(alert, keepsIncidents ? OwnClock.FIRST : due);
+                dues.put(alert, due.at());
             }
         }
         round.pages.stream()
@@ -77,45 +77,107 @@ final class Reconciler {
                 sharing.share(latestPage(alert), alert, due);
             }
         });
+        if (keepsIncidents) {
+            repeatIncidents();
+        }
+    }
+
+    /** PagerDuty escalates by itself, so a step opens no further incident. It repeats the open one, which somebody may have closed there. */
+    private void repeatIncidents() {
+        Map<Page, Map<String, Rank>> repeated = new LinkedHashMap<>();
+        dues.forEach((alert, due) -> {
+            LedgerEntry entry = alert.entry(receiver);
+            if (alert.needsResponse()
+                    && alert.isConfirmed()
+                    && entry.rank().isAtLeast(alert.rank)
+                    && due.isAfter(entry.paidUpTo())) {
+                repeated.computeIfAbsent(entry.page(), _ -> new HashMap<>()).put(alert.key, alert.rank);
+                alert.ledger.put(receiver, new LedgerEntry(entry.page(), entry.rank(), due, entry.paidAt(), null));
+            }
+        });
+        repeated.forEach((page, names) -> {
+            page.repeatedAt = round.now.instant;
+            round.send(page, Kind.NOTE, Message.Occasion.STEP, names);
+        });
     }
 
     private boolean isOwed(TrackedAlert alert) {
-        return alert.needsResponse() && alert.failing && isUnpaid(alert);
+        return alert.needsResponse() && alert.isConfirmed() && isUnpaid(alert);
     }
 
     private boolean isUnpaid(TrackedAlert alert) {
         LedgerEntry entry = alert.entry(receiver);
         if (entry.rank().isBelow(alert.rank)
-                || dues.get(alert).isAfter(entry.paidUpTo()) && !sharing.leavesStepsToCause(alert)) {
+                || !keepsIncidents && dues.get(alert).isAfter(entry.paidUpTo()) && !sharing.leavesStepsToCause(alert)) {
             return true;
         }
         // a page that has not named the alert pays only while it stands, as a response to it leaves the alert out
         Page page = entry.page();
-        return !page.hasNamed(alert) && (!standing.contains(page) || isGuessTooOld(alert, page));
+        boolean titleIsBack = page.over
+                && !page.title.equals(alert.key)
+                && round.alert(page.title).isConfirmed();
+        return titleIsBack
+                || alert.ties(entry).stream().anyMatch(this::hasLostItsTitle)
+                || !page.hasNamed(alert)
+                        && (!standing.contains(page) || hasLeft(alert, page) || isGuessTooOld(alert, page));
+    }
+
+    /** Whoever silences a cache is done with its page, which has also named the site. So the site needs a page of its own. */
+    private boolean hasLostItsTitle(Tie tie) {
+        return round.alert(tie.title()).isOpen() && !round.alert(tie.title()).needsResponse();
+    }
+
+    /** A page that has not named an alert stands for it only within one incident. */
+    private boolean hasLeft(TrackedAlert alert, Page page) {
+        return (keepsIncidents || !page.toldQuietly.contains(alert.key))
+                && !incidents.of(alert).equals(incidents.of(round.alert(page.title)));
     }
 
     /** PagerDuty may not tell us of a response, so a guess is trusted there for five minutes. */
     private boolean isGuessTooOld(TrackedAlert alert, Page page) {
         return keepsIncidents
                 && incidents.root(alert) != incidents.root(round.alert(page.title))
-                && !incidents.isOnlyGrouped(alert, page)
+                && (incidents.root(alert) != incidents.top(alert) || !incidents.isOnlyGrouped(alert, page))
                 && round.now.hasReached(alert.fired.plus(Sharing.SPAN));
     }
 
-    private void page(TrackedAlert owed) {
+    private void page(TrackedAlert first) {
+        // a warning that is due first must not be the title of a page for a critical alert
+        TrackedAlert owed = own(first).stream()
+                .filter(alert -> first.rank.isBelow(alert.rank) && dues.containsKey(alert) && isOwed(alert))
+                .min(Comparator.comparing((TrackedAlert alert) -> alert.rank, Comparator.reverseOrder())
+                        .thenComparingLong(alert -> alert.arrival))
+                .orElse(first);
         TrackedAlert title = title(owed);
         Set<TrackedAlert> own = own(owed);
         Rank worst = own.stream().map(alert -> alert.rank).reduce(Rank.NONE, Rank::max);
         Map<String, Rank> names = new HashMap<>();
-        Stream.concat(own.stream(), incidents.around(owed).stream())
+        Set<TrackedAlert> around = new HashSet<>(incidents.around(owed));
+        Stream.concat(own.stream(), around.stream())
                 .filter(alert -> isFree(alert) && !Collections.disjoint(own, incidents.chain(alert, Certainty.WAVE)))
                 // a pending alert is shown at the severity of the page
-                .forEach(alert -> names.put(alert.key, alert.isOpen() ? alert.rank : worst));
+                .forEach(alert ->
+                        names.put(alert.key, alert.isPending() || !around.contains(alert) ? worst : alert.rank));
+        // whoever has taken on a site, and reads that it is down because a database hangs, has read the worst of that
+        // database
+        List<TrackedAlert> explained = round.open.stream()
+                .filter(alert -> title.isPendingAt(alert.rank) && alert.failing && alert.cover != null)
+                .filter(alert -> alert.links().stream()
+                        .anyMatch(link -> link.cause().equals(title.key) && link.certainty() == Certainty.LIKELY))
+                .toList();
+        explained.forEach(alert -> names.computeIfPresent(title.key, (_, shown) -> shown.max(alert.rank)));
         Set<String> open =
                 own.stream().filter(TrackedAlert::isOpen).map(one -> one.key).collect(Collectors.toSet());
         Page page = round.newPage(receiver, title.key, names, open);
-        names.keySet().forEach(key -> page.tie(key, incidents.tie(round.alert(key), title)));
-        round.send(page, keepsIncidents ? Kind.TRIGGER : Kind.RING, names);
+        page.explains = explained.stream()
+                .map(alert -> new Tie(alert.key, incidents.recovery(title, alert)))
+                .toList();
+        names.keySet().forEach(key -> sharing.list(page, round.alert(key)));
+        round.send(
+                page,
+                keepsIncidents ? Kind.TRIGGER : Kind.RING,
+                round.dues(owed).get(receiver).occasion(),
+                names);
         own.forEach(alert -> enter(alert, page));
         noteStanding(page);
     }
@@ -124,11 +186,12 @@ final class Reconciler {
     private TrackedAlert title(TrackedAlert owed) {
         Page before = latestPage(owed);
         TrackedAlert start = owed;
-        if (before != null && !keepsIncidents && !incidents.isOnlyGrouped(owed, before)) {
+        boolean isKnown = before != null && (before.hasShown(owed) || incidents.root(owed) != incidents.top(owed));
+        if (isKnown && !keepsIncidents && !incidents.isOnlyGrouped(owed, before)) {
             TrackedAlert known = round.alert(before.title);
             start = known.failing && known.rank.isAtLeast(owed.rank) ? known : owed;
         }
-        return incidents.chain(start, before == null ? Certainty.LIKELY : Certainty.WAVE).reversed().stream()
+        return incidents.recentCauses(start, before == null ? Certainty.LIKELY : Certainty.WAVE).reversed().stream()
                 .filter(cause -> isFree(cause) && cause.failing)
                 .findFirst()
                 .orElse(start);
@@ -138,16 +201,21 @@ final class Reconciler {
     private Set<TrackedAlert> own(TrackedAlert owed) {
         List<TrackedAlert> linked = incidents.around(owed).stream()
                 .filter(alert -> isOwn(alert) && (alert.isOpen() || incidents.followsACause(alert)))
+                .filter(alert ->
+                        incidents.top(alert) == incidents.top(owed) || dues.containsKey(alert) && alert.failing)
                 .toList();
         Stream<TrackedAlert> pendingCauses = linked.stream()
-                .flatMap(alert -> alert.links().stream())
-                .map(link -> round.alert(link.cause()))
-                .filter(cause -> cause.isPending() && isOwn(cause));
+                .flatMap(alert -> alert.links().stream()
+                        .filter(link -> link.certainty() == Certainty.LIKELY
+                                ? round.alert(link.cause()).isPendingAt(alert.rank)
+                                : round.alert(link.cause()).isPending())
+                        .map(link -> round.alert(link.cause()))
+                        .filter(this::isOwn));
         return Stream.concat(linked.stream(), pendingCauses).collect(Collectors.toSet());
     }
 
     private boolean isOwn(TrackedAlert alert) {
-        return isFree(alert) && round.route(alert).contains(receiver);
+        return isFree(alert) && round.receivers(alert).contains(receiver);
     }
 
     /** Enters a new page in the ledger of one of its alerts. At PagerDuty, an alert leaves its earlier page only to ring again. */
@@ -156,12 +224,10 @@ final class Reconciler {
         if (dues.containsKey(alert) && isUnpaid(alert)) {
             alert.ledger.put(receiver, LedgerEntry.paid(page, alert.rank, dues.get(alert)));
             page.rank = page.rank.max(alert.rank);
-        } else if (keepsIncidents) {
-            return;
-        } else if (entry.page() != null) {
+        } else if (!keepsIncidents && entry.page() != null) {
             alert.ledger.put(receiver, entry.withPage(page));
         }
-        alert.titleTie = page.ties.get(alert.key);
+        People.haveHeard(alert, receiver);
     }
 
     private static boolean isFree(TrackedAlert alert) {

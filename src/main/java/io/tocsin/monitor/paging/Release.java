@@ -2,7 +2,11 @@ package io.tocsin.monitor.paging;
 
 import io.tocsin.monitor.paging.AlertFacts.Link;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Rule 5: an alert that outlasts the title of its page is released.
@@ -16,7 +20,7 @@ final class Release {
 
     /** Notes the causes that an alert has outlasted without a page: it fails while they do not, so it is a fault of its own. */
     static void partFromCalmCauses(TrackedAlert alert, Round round) {
-        if (alert.failing && alert.titleTie == null) {
+        if (alert.isConfirmed() && alert.ties().findAny().isEmpty()) {
             alert.links().stream()
                     .map(Link::cause)
                     .filter(cause -> !round.alert(cause).failing)
@@ -25,28 +29,32 @@ final class Release {
         alert.outlasted.removeIf(cause -> !round.alert(cause).isOpen());
     }
 
-    /** Takes its page and its response from an alert whose time to recover is over. */
+    /** Takes from an alert the pages and the response under each title after which its time to recover is over. */
     static void ifDue(TrackedAlert alert, Round round) {
-        if (alert.failing
-                && recoveryEnds(alert, round).filter(round.now::hasReached).isPresent()) {
-            alert.outlasted.add(alert.titleTie.title());
-            alert.titleTie = null;
-            alert.forgetPages();
-            if (alert.cover != null) {
-                alert.uncover(round.now.instant);
-            }
+        Set<String> titles = alert.ties()
+                .filter(tie -> alert.isConfirmed()
+                        && recoveryEnds(alert, tie, round)
+                                .filter(round.now::hasReached)
+                                .isPresent())
+                .map(Tie::title)
+                .collect(Collectors.toSet());
+        Predicate<List<Tie>> isOutlasted = ties -> ties.stream().map(Tie::title).anyMatch(titles::contains);
+        alert.outlasted.addAll(titles);
+        alert.ledger.replaceAll((_, entry) -> isOutlasted.test(alert.ties(entry)) ? entry.withRank(Rank.NONE) : entry);
+        if (alert.cover != null && isOutlasted.test(alert.cover.ties())) {
+            alert.uncover(round.now.instant);
         }
     }
 
-    /** Until when an alert may outlast its title; empty if it has none, or that still fails. */
-    static Optional<Instant> recoveryEnds(TrackedAlert alert, Round round) {
-        return Optional.ofNullable(alert.titleTie)
-                .map(tie -> round.alert(tie.title()))
-                .filter(title -> !title.failing)
-                // while the title is open and may fail again, each return of the alert gets the whole time
-                .map(title -> title.isOpen()
-                        ? Now.later(title.failingChangedAt, alert.failingChangedAt)
-                        : title.failingChangedAt)
-                .map(repaired -> repaired.plus(alert.titleTie.recovery()));
+    /** Until when an alert may outlast a title; empty if that still fails. */
+    static Optional<Instant> recoveryEnds(TrackedAlert alert, Tie tie, Round round) {
+        TrackedAlert title = round.alert(tie.title());
+        if (tie.recovery() == null) {
+            return title.isOpen() ? Optional.empty() : Optional.of(title.failingChangedAt);
+        }
+        // while the title is open and may fail again, each return of the alert gets the whole time
+        Instant repaired =
+                title.isOpen() ? Now.later(title.failingChangedAt, alert.failingChangedAt) : title.failingChangedAt;
+        return title.failing ? Optional.empty() : Optional.of(repaired.plus(tie.recovery()));
     }
 }

@@ -1,7 +1,6 @@
 package io.tocsin.monitor.paging;
 
 import io.tocsin.monitor.paging.AlertFacts.Row;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -31,7 +30,8 @@ final class Round {
 
     private final Pager pager;
     private final Map<TrackedAlert, Set<String>> routes = new HashMap<>();
-    private final Map<TrackedAlert, Map<String, Instant>> dues = new HashMap<>();
+    private final Map<TrackedAlert, Set<String>> receivers = new HashMap<>();
+    private final Map<TrackedAlert, Map<String, Due>> dues = new HashMap<>();
     private final List<Message> messages = new ArrayList<>();
 
     Round(Pager pager, Collection<TrackedAlert> related, Now now) {
@@ -54,7 +54,10 @@ final class Round {
     List<Message> decide() {
         for (TrackedAlert alert : alerts) {
             alert.observe(
-                    now, alert.titleTie != null && alert(alert.titleTie.title()).isOpen());
+                    now,
+                    alert.ties()
+                            .anyMatch(tie ->
+                                    tie.recovery() != null && alert(tie.title()).isOpen()));
         }
         present.forEach(alert -> Release.partFromCalmCauses(alert, this));
         open.forEach(alert -> Release.ifDue(alert, this));
@@ -81,7 +84,7 @@ final class Round {
     private Map<String, List<TrackedAlert>> byReceiver() {
         Map<String, List<TrackedAlert>> routed = new TreeMap<>();
         for (TrackedAlert alert : present) {
-            route(alert)
+            receivers(alert)
                     .forEach(name ->
                             routed.computeIfAbsent(name, _ -> new ArrayList<>()).add(alert));
         }
@@ -99,9 +102,19 @@ final class Round {
                 alert, _ -> alert.facts.rows().stream().flatMap(Row::everybody).collect(Collectors.toSet()));
     }
 
-    /** When each name was last due by the clock of an alert. */
-    Map<String, Instant> dues(TrackedAlert alert) {
-        return alert.isOpen() ? dues.computeIfAbsent(alert, _ -> alert.clock.dues(alert.facts.rows(), now)) : Map.of();
+    /** The receivers for which those names stand at present. */
+    Set<String> receivers(TrackedAlert alert) {
+        return receivers.computeIfAbsent(
+                alert,
+                _ -> route(alert).stream()
+                        .flatMap(name -> alert.facts.addressee(name).methods().stream())
+                        .map(Addressee.Method::receiver)
+                        .collect(Collectors.toSet()));
+    }
+
+    /** What was last due to each receiver by the clock of an alert. */
+    Map<String, Due> dues(TrackedAlert alert) {
+        return alert.isOpen() ? dues.computeIfAbsent(alert, _ -> People.dues(alert, now)) : Map.of();
     }
 
     boolean keepsIncidents(String receiver) {
@@ -114,8 +127,10 @@ final class Round {
         return page;
     }
 
-    void send(Page page, Message.Kind kind, Map<String, Rank> names) {
-        send(new Message(now.instant, page, kind, page.title, names, Set.of()));
+    void send(Page page, Message.Kind kind, Message.Occasion occasion, Map<String, Rank> names) {
+        Map<String, String> headings = new HashMap<>();
+        names.keySet().forEach(key -> headings.put(key, page.headings.getOrDefault(key, page.title)));
+        send(new Message(now.instant, page, kind, occasion, page.title, names, headings, Set.of()));
     }
 
     void send(Message message) {

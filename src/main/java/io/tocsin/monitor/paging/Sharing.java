@@ -4,7 +4,10 @@ import io.tocsin.monitor.paging.Message.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Rule 3: a page pays for one due notification of each other alert of its incident, while it is at least as severe, at most five minutes old
@@ -45,10 +48,12 @@ final class Sharing {
         boolean isFirst = entry.rank().isBelow(alert.rank);
         boolean hasOnlyRisen = isFirst && entry.rank() != Rank.NONE && !due.isAfter(entry.paidUpTo());
         boolean isUnspent = page.at.isAfter(entry.paidAt()) || hasOnlyRisen;
-        boolean isRecent = !round.now.instant.isAfter(page.at.plus(SPAN));
-        // the second message of an alert group stays loud, as its alerts are faults of their own
-        boolean isEnough =
-                page.hasNamed(alert) || !incidents.isOnlyGrouped(alert, page) || round.keepsIncidents(page.receiver);
+        boolean isRecent = !round.now.instant.isAfter(page.repeatedAt.plus(SPAN));
+        // the second message of an alert group stays loud, as its alerts are faults of their own, and so does a step
+        boolean isEnough = page.hasNamed(alert)
+                || round.keepsIncidents(page.receiver)
+                || !incidents.isOnlyGrouped(alert, page)
+                        && (due.equals(OwnClock.FIRST) || showsACertainCause(page, alert));
         return isUnspent && isEnough && (isRecent || isFirst && showsACertainCause(page, alert));
     }
 
@@ -58,18 +63,59 @@ final class Sharing {
                 .anyMatch(cause -> page.ties.containsKey(cause.key) || page.title.equals(cause.key));
     }
 
-    /** Adds an alert to a page that {@link #pays}. A person is told quietly of a critical alert that is no known part of it. */
+    /** Notes under which alerts a page shows one. Those that ask nobody for a response do not count, as the alert pages beside them. */
+    void list(Page page, TrackedAlert alert) {
+        page.headings.put(
+                alert.key,
+                alert.isPendingAt(round.alert(page.title).rank)
+                                        && !incidents.of(alert).equals(incidents.of(round.alert(page.title)))
+                                || alert.isPending()
+                        ? page.title
+                        : incidents.heading(alert, page));
+        page.ties.put(
+                alert.key,
+                incidents.ties(alert, round.alert(page.title)).stream()
+                        .filter(tie -> round.alert(tie.title()).needsResponse())
+                        .toList());
+    }
+
+    /**
+     * Adds an alert to a page that {@link #pays}. A critical one is told quietly, unless the page has shown a cause of it that is no guess. Say
+     * that one server has paged, and 299 follow. That is one quiet message about the outage.
+     */
     void share(Page page, TrackedAlert alert, Instant due) {
-        if (round.keepsIncidents(page.receiver)) {
-            round.send(page, Kind.NOTE, Map.of(alert.key, alert.rank));
-        } else if (alert.rank == Rank.CRITICAL && !page.hasNamed(alert) && incidents.root(alert) == alert) {
-            Map<String, Rank> names = new HashMap<>(page.names);
-            names.put(alert.key, alert.rank);
-            round.send(page, Kind.QUIET, names);
-        }
         alert.ledger.put(page.receiver, LedgerEntry.paid(page, alert.rank, due));
-        alert.titleTie = incidents.tie(alert, round.alert(page.title));
-        page.tie(alert.key, alert.titleTie);
+        list(page, alert);
+        Kind kind = round.keepsIncidents(page.receiver) ? Kind.NOTE : Kind.QUIET;
+        List<TrackedAlert> causes = incidents.recentCauses(alert, AlertFacts.Certainty.WAVE);
+        if (alert.rank == Rank.CRITICAL
+                && causes.stream()
+                        .noneMatch(one -> page.hasShown(one)
+                                && (one != alert || !page.title.equals(one.key) || page.hasNamed(one)))) {
+            TrackedAlert root = causes.reversed().stream()
+                    .filter(TrackedAlert::needsResponse)
+                    .findFirst()
+                    .orElseThrow();
+            Map<String, Rank> names = new HashMap<>();
+            incidents.around(alert).stream()
+                    .filter(one -> one.needsResponse() && isAtOrBelowOwn(one, root, page.receiver))
+                    .forEach(one -> names.put(one.key, one.rank));
+            names.keySet().forEach(key -> list(page, round.alert(key)));
+            page.toldQuietly.add(root.key);
+            page.toldQuietly.addAll(names.keySet());
+            Map<String, String> headings = names.keySet().stream().collect(Collectors.toMap(key -> key, _ -> root.key));
+            round.send(new Message(
+                    round.now.instant, page, kind, Message.Occasion.NEWS, root.key, names, headings, Set.of()));
+        } else if (kind == Kind.NOTE) {
+            round.send(page, kind, Message.Occasion.NEWS, Map.of(alert.key, alert.rank));
+        }
+    }
+
+    /** Whether an alert is in the tree of a root, and is routed to a receiver or follows one that is. */
+    private boolean isAtOrBelowOwn(TrackedAlert alert, TrackedAlert root, String receiver) {
+        return incidents.chain(alert, AlertFacts.Certainty.WAVE).contains(root)
+                && incidents.chain(alert, AlertFacts.Certainty.WAVE).stream()
+                        .anyMatch(one -> round.receivers(one).contains(receiver));
     }
 
     /** Whether an older, unanswered and certain cause takes the same steps anyway. The alert's own clock runs on meanwhile. */

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The history of the alerts with one key, and their part of the ledger. It outlives an alert, because a fault can come and go. */
 final class TrackedAlert {
@@ -21,8 +22,9 @@ final class TrackedAlert {
      *
      * @param rank the severity up to which it holds
      * @param since from when it has stopped the clock
+     * @param ties the alerts under which it was taken on
      */
-    record Cover(Response response, Rank rank, Instant since) {}
+    record Cover(Response response, Rank rank, Instant since, List<Tie> ties) {}
 
     /**
      * The clock of a critical alert to which nobody has responded.
@@ -48,6 +50,9 @@ final class TrackedAlert {
     Rank rank = Rank.NONE;
     OwnClock clock = OwnClock.from(Instant.MIN);
 
+    /** When it last fired. */
+    Instant opened = Instant.MIN;
+
     /** When it last fired or got worse. */
     Instant fired = Instant.MIN;
 
@@ -61,14 +66,20 @@ final class TrackedAlert {
     /** Null unless a response covers it. */
     Cover cover;
 
-    /** The title under which it was last paged; null if that was its own. */
-    Tie titleTie;
+    /** Whether it is covered only because all its consequences are, and so only for as long as that holds. */
+    boolean restsOnConsequences;
 
     /** The open causes that it has outlasted, and so no longer follows. */
     final Set<String> outlasted = new HashSet<>();
 
     /** By receiver. */
     final Map<String, LedgerEntry> ledger = new HashMap<>();
+
+    /** On whom it counts, by the name in its rows. */
+    final Map<String, People.Turn> turns = new HashMap<>();
+
+    /** By receiver, when its person has passed the alert on to a colleague. */
+    final Map<String, Instant> passedOn = new HashMap<>();
 
     private Unanswered unanswered;
 
@@ -84,13 +95,37 @@ final class TrackedAlert {
         return facts != null && facts.state() == State.PENDING;
     }
 
+    /** Whether it is not open yet, or not yet as severe as a rank, but its hold for that is running. */
+    boolean isPendingAt(Rank other) {
+        return isPending()
+                || isOpen() && rank.isBelow(other) && Rank.of(facts.coming()).isAtLeast(other);
+    }
+
     /** Whether it asks people for a response. */
     boolean needsResponse() {
         return isOpen() && cover == null && !muted;
     }
 
+    /** Whether a reading shows that it fails at present. Nothing else wakes anybody. */
+    boolean isConfirmed() {
+        return facts != null && facts.state() == State.FAILING;
+    }
+
     List<Link> links() {
         return facts == null ? List.of() : facts.links();
+    }
+
+    /** The titles other than its own under which it was paged or taken on. Each receiver may know it under another one. */
+    Stream<Tie> ties() {
+        return Stream.concat(
+                        Stream.ofNullable(cover).map(Cover::ties),
+                        ledger.values().stream().map(this::ties))
+                .flatMap(List::stream);
+    }
+
+    /** The alerts under which a receiver was paged for it; none if its last word was no page. */
+    List<Tie> ties(LedgerEntry entry) {
+        return entry.rank() == Rank.NONE ? List.of() : entry.page().ties(key);
     }
 
     LedgerEntry entry(String receiver) {
@@ -100,7 +135,7 @@ final class TrackedAlert {
     /**
      * Brings the history up to the present facts.
      *
-     * @param titleIsOpen whether the title under which it was paged is open; if so, that page still speaks for it when it comes back
+     * @param titleIsOpen whether a title under which it was paged is open; if so, that page still speaks for it when it comes back
      */
     void observe(Now now, boolean titleIsOpen) {
         if (endIsUnseen) {
@@ -122,7 +157,7 @@ final class TrackedAlert {
             setClock(present, now.instant);
         } else if (!titleIsOpen && !(isPending() && cover != null)) {
             cover = null;
-            titleTie = isPending() ? titleTie : null;
+            restsOnConsequences = false;
             outlasted.clear();
             forgetPages();
         }
@@ -130,10 +165,12 @@ final class TrackedAlert {
         muted = isOpen() && facts.muted();
         if (cover != null || muted) {
             unanswered = null;
+            turns.clear();
+            passedOn.clear();
         } else if (rank == Rank.CRITICAL) {
             unanswered = new Unanswered(clock, null);
         }
-        if (failing != (isOpen() && facts.state() == State.FAILING)) {
+        if (failing != (isOpen() && facts.state() != State.CALM)) {
             failing = !failing;
             failingChangedAt = now.instant;
         }
@@ -145,10 +182,20 @@ final class TrackedAlert {
                     present == Rank.CRITICAL && unanswered != null && !now.isAfter(unanswered.until.plus(RETURN));
             clock = isBack ? unanswered.clock : OwnClock.from(now);
             fired = present.isBelow(rank) ? fired : now;
+            opened = rank == Rank.NONE ? now : opened;
+            passedOn.clear();
+            if (rank == Rank.NONE && !isBack) {
+                turns.clear();
+            }
         }
         if (muted && !facts.muted()) {
-            clock = OwnClock.from(now);
+            clock = clock.restarted(now);
         }
+    }
+
+    /** Takes a response between two returns, so that the next one is a new fault. */
+    void forgetClock() {
+        unanswered = null;
     }
 
     /** Ends its response, so that its clock runs again. */
@@ -157,10 +204,11 @@ final class TrackedAlert {
             clock = clock.paused(cover.since, now);
         }
         cover = null;
+        restsOnConsequences = false;
     }
 
     /** Makes it news for every receiver. */
-    void forgetPages() {
+    private void forgetPages() {
         ledger.replaceAll((_, entry) -> entry.withRank(Rank.NONE));
     }
 
@@ -179,7 +227,6 @@ final class TrackedAlert {
                 failingChangedAt,
                 muted,
                 cover,
-                titleTie,
                 Set.copyOf(outlasted),
                 Map.copyOf(ledger),
                 unanswered);

@@ -39,9 +39,13 @@ final class Waits {
     boolean holdBack(TrackedAlert alert, LedgerEntry entry, Page latest) {
         boolean isFirst = entry.rank().isBelow(alert.rank);
         return isFirst && (waitsForCause(alert, entry) || waitsForGroup(alert, entry, latest))
-                || Release.recoveryEnds(alert, round)
-                        .filter(end -> lasts(end, alert.titleTie.recovery(), entry))
-                        .isPresent();
+                || alert.ties()
+                        // whoever has heard nothing is spared only once the others have read of the repair
+                        .filter(tie -> tie.recovery() != null
+                                && !(isFirst && round.alert(tie.title()).isOpen()))
+                        .anyMatch(tie -> Release.recoveryEnds(alert, tie, round)
+                                .filter(end -> lasts(end, tie.recovery(), entry))
+                                .isPresent());
     }
 
     private boolean waitsForCause(TrackedAlert alert, LedgerEntry entry) {
@@ -57,7 +61,8 @@ final class Waits {
         if (latest == null || !incidents.isOnlyGrouped(alert, latest)) {
             return false;
         }
-        Duration length = incidents.top(alert).facts.group().interval();
+        AlertFacts.Group group = alert.facts.group();
+        Duration length = group == null ? Duration.ZERO : group.waits().getOrDefault(latest.receiver, Duration.ZERO);
         return lasts(latest.at.plus(length), length, entry);
     }
 

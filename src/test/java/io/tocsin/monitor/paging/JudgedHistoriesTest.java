@@ -28,8 +28,8 @@ class JudgedHistoriesTest {
     }
 
     /**
-     * The judges object to two. In 1126, an edit routes a cause to somebody whose page of two minutes ago has it as its title, so it gets only
-     * a quiet message. In 1593, a consequence has come back worse under an acknowledged cause, and stays covered for its minute to recover.
+     * The judges object to one. In 616, an incident ends while an acknowledged alert still fails, which it has only listed. The manual has that
+     * among the exceptions to the promises.
      */
     @Slow
     @Test
@@ -39,7 +39,7 @@ class JudgedHistoriesTest {
                         .flatMap(seed ->
                                 Judges.violations(Play.of(History.generated(seed), Mutant.NONE)).keySet().stream()
                                         .map(promise -> seed + " " + promise)))
-                .containsExactly("1126 NOTHING_IS_LATE", "1593 RESPONSE_COVERS_WHAT_WAS_SHOWN");
+                .containsExactly("616 FAULT_OUTLASTS_NO_RESOLUTION");
     }
 
     @ParameterizedTest(name = "{0}")

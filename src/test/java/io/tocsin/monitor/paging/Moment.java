@@ -18,19 +18,30 @@ import java.util.stream.Collectors;
  * All that the judges see of one second: the alerts, the messages, and which alerts the API would show as acknowledged.
  *
  * @param at seconds since the beginning
+ * @param answered the alerts in the messages to which people respond in this second
  */
-record Moment(int at, Map<String, Fact> facts, Map<String, Answer> covers, List<Message> sent) {
-    static final Moment BEFORE = new Moment(0, Map.of(), Map.of(), List.of());
+record Moment(int at, Map<String, Fact> facts, Map<String, Answer> covers, List<Message> sent, Set<String> answered) {
+    static final Moment BEFORE = new Moment(0, Map.of(), Map.of(), List.of(), Set.of());
 
     record Fact(Severity severity, State state, boolean muted, List<SiteRow> rows, List<Link> links, String group) {
         AlertFacts at(int second) {
             return new AlertFacts(
                     severity,
+                    severity,
                     state,
                     muted,
                     rows.stream().map(row -> row.at(second)).toList(),
+                    Map.of(),
                     links,
-                    group == null ? null : new AlertFacts.Group(group, Duration.ofSeconds(30)));
+                    Duration.ZERO,
+                    group == null ? null : new AlertFacts.Group(group, groupWaits()));
+        }
+
+        private Map<String, Duration> groupWaits() {
+            return rows.stream()
+                    .flatMap(row -> row.at(0).names().stream())
+                    .distinct()
+                    .collect(Collectors.toMap(name -> name, _ -> Duration.ofSeconds(30)));
         }
     }
 

@@ -48,7 +48,16 @@ enum Mutant {
                     .map(link -> new Link(link.cause(), link.certainty(), Duration.ofDays(1), true))
                     .toList();
         }
-        return new AlertFacts(facts.severity(), facts.state(), facts.muted(), rows, links, facts.group());
+        return new AlertFacts(
+                facts.severity(),
+                facts.coming(),
+                facts.state(),
+                facts.muted(),
+                rows,
+                facts.people(),
+                links,
+                facts.drain(),
+                facts.group());
     }
 
     private static Row twoMinutesLater(Row row) {
@@ -64,7 +73,15 @@ enum Mutant {
         if (this == COVERS_THE_INCIDENT) {
             facts.keySet().forEach(key -> names.put(key, Rank.CRITICAL));
         }
-        return new Message(read.at(), read.page(), read.kind(), read.title(), names, read.failing());
+        return new Message(
+                read.at(),
+                read.page(),
+                read.kind(),
+                read.occasion(),
+                read.title(),
+                names,
+                read.headings(),
+                read.failing());
     }
 
     /** What arrives of the messages that the pager has decided on. */
@@ -72,7 +89,15 @@ enum Mutant {
         return decided.stream()
                 .filter(message -> !drops(message, earlier))
                 .map(one -> this == RESOLVES_WITH_THE_TITLE && one.kind() == Kind.PARTLY_RESOLVED
-                        ? new Message(one.at(), one.page(), Kind.RESOLVED, one.title(), one.names(), one.failing())
+                        ? new Message(
+                                one.at(),
+                                one.page(),
+                                Kind.RESOLVED,
+                                one.occasion(),
+                                one.title(),
+                                one.names(),
+                                one.headings(),
+                                one.failing())
                         : one)
                 .toList();
     }

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -98,31 +99,44 @@ class PagerTest {
     }
 
     @Test
-    void releasedServerIsNotCoveredAgainByTheWaveOfItsRack() {
+    void serverIsReleasedWithItsRackAndOnlyOnce() {
         put("site", FAILING, ONCE);
         put("rack", FAILING, ONCE, new Link("site", WAVE, Duration.ofMinutes(10), true));
         put("server", FAILING, ONCE, link("rack", WAVE));
         at("1:00").acknowledge(sent.getLast());
         at("2:00").put("site", CALM, ONCE);
 
-        assertThat(at("11:00").rings())
-                .endsWith("3:00 phone RING server [server]")
+        assertThat(at("30:00").rings())
+                .endsWith("12:00 phone RING rack [rack, server]")
                 .hasSize(2);
     }
 
     @Test
-    void causeIsNotTiedAgainToACalmTitleThatItHasOutlasted() {
+    void releaseAtOneReceiverDoesNotRingAnotherThatKnowsTheAlertByItself() {
         put("db", FAILING, row("dba", "phone", 3));
         put("site", FAILING, ONCE, link("proxy", LIKELY));
         at("1:00").put("proxy", FAILING, ONCE, link("db", LIKELY));
         at("4:00").put("site", CALM, ONCE, link("proxy", LIKELY));
 
-        assertThat(at("30:00").rings()).doesNotHaveDuplicates().contains("4:00 dba RING db [db]");
+        assertThat(at("30:00").rings())
+                .containsExactly(
+                        "0:00 dba RING db [db]", "0:00 phone RING site [site]", "3:00 phone RING db [db, proxy, site]");
     }
 
     @Test
     void stepsOfALargeOutageAreDecidedOnceASecond() {
-        pager.put("outage", new AlertFacts(Severity.CRITICAL, FAILING, false, List.of(), List.of(), null));
+        pager.put(
+                "outage",
+                new AlertFacts(
+                        Severity.CRITICAL,
+                        Severity.CRITICAL,
+                        FAILING,
+                        false,
+                        List.of(),
+                        Map.of(),
+                        List.of(),
+                        Duration.ZERO,
+                        null));
         for (int i = 0; i < 200; i++) {
             put("server-" + i, FAILING, row("team", "lead", 5), link("outage", WAVE));
             now = now.plusMillis(10);
@@ -145,7 +159,7 @@ class PagerTest {
     void withdrawnAcknowledgementPagesAgainAndTheRowWaitsAnewForItsStep() {
         put("db", FAILING, row("phone", "boss", 10));
         Response response = at("4:00").acknowledge(sent.getLast());
-        at("30:00").pager.withdraw(response, now);
+        at("30:00").pager.withdraw(response, Set.of(), now);
 
         assertThat(at("60:00").rings())
                 .containsExactly("0:00 phone RING db [db]", "30:00 phone RING db [db]", "40:00 boss RING db [db]");
@@ -153,7 +167,18 @@ class PagerTest {
 
     @Test
     void eachTeamOfAnOutageIsPagedOnceUnderItsHeading() {
-        pager.put("outage", new AlertFacts(Severity.CRITICAL, FAILING, false, List.of(), List.of(), null));
+        pager.put(
+                "outage",
+                new AlertFacts(
+                        Severity.CRITICAL,
+                        Severity.CRITICAL,
+                        FAILING,
+                        false,
+                        List.of(),
+                        Map.of(),
+                        List.of(),
+                        Duration.ZERO,
+                        null));
         for (int i = 0; i < 300; i++) {
             put("server-" + i, FAILING, row("team-" + i % 2, "lead-" + i % 2, 5), link("outage", WAVE));
         }
@@ -195,7 +220,15 @@ class PagerTest {
     @Test
     void waitOfAGroupThatARowConfiguresKeepsItsLengthBeyondFiveMinutes() {
         AlertFacts full = new AlertFacts(
-                Severity.CRITICAL, FAILING, false, List.of(ONCE), List.of(), new Group("disks", Duration.ofHours(1)));
+                Severity.CRITICAL,
+                Severity.CRITICAL,
+                FAILING,
+                false,
+                List.of(ONCE),
+                Map.of(),
+                List.of(),
+                Duration.ZERO,
+                new Group("disks", Map.of("phone", Duration.ofHours(1))));
         pager.put("a", full);
         at("0:10").pager.put("b", full);
         at("9:00").pager.put("c", full);
@@ -232,11 +265,22 @@ class PagerTest {
     }
 
     private void put(String key, State state, Row row, Link... links) {
-        pager.put(key, new AlertFacts(Severity.CRITICAL, state, false, List.of(row), List.of(links), null));
+        pager.put(
+                key,
+                new AlertFacts(
+                        Severity.CRITICAL,
+                        Severity.CRITICAL,
+                        state,
+                        false,
+                        List.of(row),
+                        Map.of(),
+                        List.of(links),
+                        Duration.ZERO,
+                        null));
     }
 
     private Response acknowledge(Message message) {
-        Response response = new Response(message, "ann", now, Instant.MAX);
+        Response response = new Response(message, "ann", now, Instant.MAX, _ -> false, _ -> true);
         pager.respond(response);
         return response;
     }

@@ -97,7 +97,12 @@ final class Play {
         if (!messages.isEmpty() && (downUntil < 0 || at > downUntil + TICK)) {
             Message pressed = mutant.pressed(messages.getFirst(), facts(at));
             Response response = new Response(
-                    pressed, "person-" + answers.size(), Instant.ofEpochSecond(at), Instant.ofEpochSecond(until));
+                    pressed,
+                    "person-" + answers.size(),
+                    Instant.ofEpochSecond(at),
+                    Instant.ofEpochSecond(until),
+                    _ -> false,
+                    _ -> true);
             answers.add(new Answer(answers.size(), messages.getFirst(), until));
             responses.add(response);
             pager.respond(response);
@@ -135,7 +140,7 @@ final class Play {
         for (Answer answer : answers) {
             Response response = responses.get(answer.number());
             if (answer.until() <= at && response.until().getEpochSecond() > answer.until()) {
-                pager.withdraw(response, now);
+                pager.withdraw(response, Set.of(), now);
             }
         }
         history.site().keySet().stream().filter(key -> !facts.containsKey(key)).forEach(key -> pager.remove(key, now));
@@ -152,6 +157,10 @@ final class Play {
         for (String key : history.site().keySet()) {
             pager.responseTo(key).ifPresent(one -> covers.put(key, answers.get(responses.indexOf(one))));
         }
-        return new Moment(at, facts, covers, messages);
+        Set<String> answered = new HashSet<>();
+        responses.stream()
+                .filter(one -> one.at().getEpochSecond() == at)
+                .forEach(one -> answered.addAll(one.message().names().keySet()));
+        return new Moment(at, facts, covers, messages, answered);
     }
 }

@@ -12,6 +12,9 @@ final class Stopwatches {
     /** Seconds since the alert has fired. */
     int age;
 
+    /** Seconds since it has fired or its silence has ended. */
+    private int unmuted;
+
     /** Seconds that each row in force has run. */
     private final Map<SiteRow, Integer> watches = new EnumMap<>(SiteRow.class);
 
@@ -32,12 +35,19 @@ final class Stopwatches {
             critical.pass(now.at(), passed);
             criticalUntil = rank == Rank.CRITICAL ? now.at() : criticalUntil;
         }
+        if (rank == Rank.NONE && now.answered().contains(key)) {
+            // after a response between two returns, the next one is a new problem
+            critical = null;
+        }
         if (held && !covered) {
             watches.replaceAll(Stopwatches::lastStep);
         }
         if (now.isOpen(key) && (now.rank(key) != rank || muted && !now.isMuted(key))) {
             boolean isBack = now.rank(key) == Rank.CRITICAL && critical != null && now.at() - criticalUntil <= 900;
+            int before = now.rank(key) == rank ? age : 0;
             copy(isBack ? critical : new Stopwatches());
+            // the end of a silence starts the steps again, and not the delay
+            age = Math.max(age, before);
         }
         startRows(now.at());
         rank = now.rank(key);
@@ -56,6 +66,7 @@ final class Stopwatches {
 
     private void pass(int at, int passed) {
         age += passed;
+        unmuted += passed;
         watches.keySet().removeIf(row -> !row.appliesAt(at));
         watches.replaceAll((_, run) -> held ? run : run + passed);
     }
@@ -63,13 +74,14 @@ final class Stopwatches {
     private void startRows(int at) {
         for (SiteRow row : SiteRow.values()) {
             if (row.appliesAt(at) && age >= row.delay) {
-                watches.putIfAbsent(row, Math.min(age - row.delay, at - row.opened(at)));
+                watches.putIfAbsent(row, Math.min(Math.min(unmuted, age - row.delay), at - row.opened(at)));
             }
         }
     }
 
     private void copy(Stopwatches other) {
         age = other.age;
+        unmuted = other.unmuted;
         watches.clear();
         watches.putAll(other.watches);
     }
