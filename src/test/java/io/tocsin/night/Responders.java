@@ -6,7 +6,6 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.PortFixtures;
-import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.night.Transcript.Acknowledgement;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -27,13 +27,14 @@ final class Responders {
 
     private final Night night;
     private final Installation installation;
-    private final ClusterSimulator simulator;
+    private final BiPredicate<Command, Integer> product;
     private final Transcript transcript;
 
-    Responders(Night night, ClusterSimulator simulator, Transcript transcript) {
+    /** @param product carries out a command at a second, and tells whether it is accepted */
+    Responders(Night night, BiPredicate<Command, Integer> product, Transcript transcript) {
         this.night = night;
         this.installation = night.installation();
-        this.simulator = simulator;
+        this.product = product;
         this.transcript = transcript;
     }
 
@@ -299,8 +300,7 @@ final class Responders {
     }
 
     private boolean isAccepted(Command command, String action, JsonObject written, int at) {
-        boolean accepted =
-                simulator.monitor().execute(command, Span.instant(at)).reason() == null;
+        boolean accepted = product.test(command, at);
         if (accepted) {
             transcript.inputs.add(new Transcript.Input(at, action, written));
         }
