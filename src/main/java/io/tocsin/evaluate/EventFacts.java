@@ -122,15 +122,19 @@ public final class EventFacts {
         changed(track);
     }
 
-    /** Takes any reading, also one that the session has had before. */
-    void add(Reading reading) {
+    /**
+     * Takes any reading, also one that the session has had before.
+     *
+     * @param stamped its timestamp before any correction
+     */
+    void add(Reading reading, Instant stamped) {
         Set<String> metrics = metricsOfReadings.isEmpty() ? null : metricsOfReadings.get(reading.metric());
         if (metrics != null && Math.abs(reading.figure()) > 0 && !reading.ended()) {
-            metrics.forEach(metric -> add(metric, reading));
+            metrics.forEach(metric -> add(metric, reading, stamped));
         }
     }
 
-    private void add(String metric, Reading reading) {
+    private void add(String metric, Reading reading, Instant stamped) {
         List<EventSpec> specs = ofMetrics.get(metric);
         long heardAt = Math.min(now(), reading.receivedAt().toEpochMilli());
         long at = Math.min(heardAt, reading.head().order().toEpochMilli());
@@ -145,13 +149,16 @@ public final class EventFacts {
         }
         track.head = reading.head();
         track.times = new long[] {at};
+        track.moved = stamped == null || stamped.equals(reading.receivedAt())
+                ? null
+                : Long.valueOf(Math.max(0, at - stamped.toEpochMilli()));
         for (EventSpec spec : specs) {
             if (spec.until().equals(metric)) {
-                partners(track, spec.metric()).forEach(start -> end(start, metric, at));
+                partners(track, spec.metric()).forEach(start -> end(start, metric, track.lastAsSeenBy(start)));
             } else if (!spec.until().isEmpty()
                     && !track.waits.containsKey(spec.until())
                     // its end may have overtaken it
-                    && partners(track, spec.until()).stream().noneMatch(end -> end.last() > at)) {
+                    && partners(track, spec.until()).stream().noneMatch(end -> end.lastAsSeenBy(track) > at)) {
                 track.setWait(spec.until(), at);
             }
         }

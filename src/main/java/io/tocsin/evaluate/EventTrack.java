@@ -26,6 +26,10 @@ final class EventTrack implements ExpiryWheel.Target {
     private static final String ALERT_TYPE = "__alert_type__";
     private static final String SUBJECT = "__subject__";
     private static final String TIMES = "__times__";
+    private static final String MOVED = "__moved__";
+
+    /** Two delays that differ by no more may be those of one clock. */
+    private static final long SAME_CLOCK_MS = 120_000;
 
     /** Before the metric that a wait is for. */
     private static final String UNTIL = "__until__";
@@ -44,6 +48,9 @@ final class EventTrack implements ExpiryWheel.Target {
 
     /** The oldest first. A series has only its newest. */
     long[] times = {};
+
+    /** How much later the newest event counts than its sender has stamped it; null if it has no timestamp of its own. */
+    Long moved;
 
     /** When the newest event was received. */
     long heardAt;
@@ -73,6 +80,16 @@ final class EventTrack implements ExpiryWheel.Target {
         return times.length == 0 ? Long.MIN_VALUE : times[times.length - 1];
     }
 
+    /**
+     * When the newest event happened, by the times of a start. Each series is corrected by its own delay, so an end that is 62 seconds
+     * late is moved past a start that is 55 seconds late. This restores the order of their timestamps, unless the clock was set back
+     * for the start.
+     */
+    long lastAsSeenBy(EventTrack start) {
+        long shift = moved == null || start.moved == null ? 0 : start.moved - moved;
+        return shift > SAME_CLOCK_MS ? last() : last() + shift;
+    }
+
     Map<String, String> labels() {
         return head == null ? Map.of() : head.labels();
     }
@@ -90,6 +107,9 @@ final class EventTrack implements ExpiryWheel.Target {
         state.put(
                 TIMES,
                 LongStream.of(times).mapToObj(at -> Long.toString(at - origin)).collect(Collectors.joining(" ")));
+        if (moved != null) {
+            state.put(MOVED, moved.toString());
+        }
         waits.forEach((until, since) -> state.put(UNTIL + until, Long.toString(since - origin)));
         Map<String, String> labels = new HashMap<>(labels());
         labels.put(id.ofAlerts ? ALERT_TYPE : METRIC, id.name);
@@ -121,6 +141,7 @@ final class EventTrack implements ExpiryWheel.Target {
             track.times = Arrays.stream(times.split(" "))
                     .mapToLong(at -> Math.min(now, Long.parseLong(at) + origin))
                     .toArray();
+            track.moved = labels.containsKey(MOVED) ? Long.valueOf(labels.remove(MOVED)) : null;
             for (String name : row.labels().keySet()) {
                 if (name.startsWith(UNTIL)) {
                     track.setWait(name.substring(UNTIL.length()), Long.parseLong(labels.remove(name)) + origin);

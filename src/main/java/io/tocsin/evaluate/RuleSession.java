@@ -140,6 +140,13 @@ public final class RuleSession implements AutoCloseable {
         }
     }
 
+    /** Takes note of the timestamp that its sender gave a reading, before the corrected one is {@linkplain #put put}. */
+    public void noteCorrection(Reading corrected, Instant stamped) {
+        if (!facts.forgotten(corrected.key()) && !facts.renamed(corrected.key())) {
+            facts.events().add(corrected, stamped);
+        }
+    }
+
     /**
      * Makes a reading the newest of its series. If it is older than this session and no longer fresh, it is taken as stale. An
      * alert of another system that has ended removes its series instead; until {@link SessionRemoval#endForgetting}, no alert waits for it.
@@ -149,7 +156,7 @@ public final class RuleSession implements AutoCloseable {
         if (facts.forgotten(reading.key()) || facts.renamed(reading.key())) {
             return PutResult.AGAIN;
         }
-        facts.events().add(reading);
+        facts.events().add(reading, reading.timestamp());
         PutResult ofPacked = reading instanceof Metric metric ? facts.series().renewPacked(metric, round) : null;
         if (ofPacked != null) {
             return ofPacked == PutResult.TAKEN ? taken(reading) : ofPacked;

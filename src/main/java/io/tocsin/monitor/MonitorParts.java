@@ -306,7 +306,7 @@ final class MonitorParts {
         alerts.addFollower(webhooks);
 
         // readings
-        late = new LateReadings(view, ttl, ofSession.staleAfter());
+        late = new LateReadings(view, session::noteCorrection, ttl, ofSession.staleAfter());
         TimingWindows timings = new TimingWindows(settings.timingWindow());
         nodeResolver = new NodeResolver(view, suppressions::silences);
         SessionInput input = new SessionInput(session, alerts, settleLoop, time);

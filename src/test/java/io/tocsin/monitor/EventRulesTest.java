@@ -202,6 +202,39 @@ class EventRulesTest extends SharedRulesFixture {
         assertThat(fixture.alert("hangs").firedAt()).isEqualTo(at(20 + 30 * MINUTE));
     }
 
+    /** A reading that is over a minute late waits, and is then moved to its arrival. The other one keeps its timestamp. */
+    @ParameterizedTest
+    @CsvSource({
+        "done, 62, started, 55, true",
+        "started, 62, done, 55, false",
+        "done, 3607, started, 3600, true",
+        "started, 3607, done, 3600, false"
+    })
+    void lateStartAndEndKeepTheOrderOfTheirTimestamps(String first, int age, String next, int nextAge, boolean hangs) {
+        fixture.put(2 * HOUR, event(first, 2 * HOUR - age, 2 * HOUR, Map.of()));
+        fixture.put(2 * HOUR + 1, event(next, 2 * HOUR - nextAge, 2 * HOUR + 1, Map.of()));
+        fixture.advance(3 * HOUR);
+        assertThat(fixture.isOpen("hangs")).isEqualTo(hangs);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nothing, 3600", "kill, 3600", "failover, 3600", "nothing, 0", "kill, 0"})
+    void endCountsThoughItsClockIsAnHourBehind(String how, int ageOfStart) {
+        fixture.put(2 * HOUR, event("started", 2 * HOUR - ageOfStart, 2 * HOUR, Map.of()));
+        interrupt(how, 2 * HOUR + 5 * MINUTE);
+        fixture.put(2.25 * HOUR, event("done", 1.25 * HOUR, 2.25 * HOUR, Map.of()));
+        fixture.advance(3 * HOUR);
+        assertThat(fixture.kinds("hangs")).isEmpty();
+    }
+
+    @Test
+    void startCountsAfterTheClockWasSetBack() {
+        fixture.put(2 * HOUR, event("done", 2 * HOUR - 1, 2 * HOUR, Map.of()));
+        fixture.put(2.25 * HOUR, event("started", 1.25 * HOUR, 2.25 * HOUR, Map.of()));
+        fixture.advance(3 * HOUR);
+        assertThat(fixture.isOpen("hangs")).isTrue();
+    }
+
     @Test
     void zeroIsNoEvent() {
         send("started", 0);

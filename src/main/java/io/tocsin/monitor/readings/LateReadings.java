@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -61,6 +62,7 @@ public final class LateReadings {
     private record Waiting(NodeClock clock, DelayTrend trend, List<Reading> readings) {}
 
     private final SessionView session;
+    private final BiConsumer<Reading, Instant> corrections;
     private final Duration defaultTtl;
     private final Duration staleAfter;
     private final Map<String, Waiting> waiting = new LinkedHashMap<>();
@@ -73,8 +75,11 @@ public final class LateReadings {
     private long forgetAt = Long.MAX_VALUE;
     private boolean clocksChanged;
 
-    public LateReadings(SessionView session, Duration defaultTtl, Duration staleAfter) {
+    /** @param corrections gets each reading whose timestamp is corrected, and the former timestamp */
+    public LateReadings(
+            SessionView session, BiConsumer<Reading, Instant> corrections, Duration defaultTtl, Duration staleAfter) {
         this.session = session;
+        this.corrections = corrections;
         this.defaultTtl = defaultTtl;
         this.staleAfter = staleAfter;
     }
@@ -110,10 +115,14 @@ public final class LateReadings {
         return timestamp == null || timestamp == receivedAt ? 0 : receivedAt.toEpochMilli() - timestamp.toEpochMilli();
     }
 
-    private static Reading corrected(Reading reading, long offset) {
-        return offset == 0
-                ? reading
-                : reading.with(reading.head().observedAt(reading.timestamp().plusMillis(offset)));
+    private Reading corrected(Reading reading, long offset) {
+        if (offset == 0) {
+            return reading;
+        }
+        Reading corrected =
+                reading.with(reading.head().observedAt(reading.timestamp().plusMillis(offset)));
+        corrections.accept(corrected, reading.timestamp());
+        return corrected;
     }
 
     private Long offset(Telemetry message, String series, long delay) {
