@@ -7,6 +7,7 @@ import io.tocsin.bus.AlertJson;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Limit;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.json.JsonBinder;
 import io.tocsin.platform.secret.Tokens;
 import io.tocsin.serve.Access;
@@ -81,6 +82,23 @@ final class NoteRoutes {
             return delete(fields.required("note_id", MAX_WORD_LENGTH), fields.required("deleted_by", MAX_NAME)::equals)
                     .map(NoteRoutes::json);
         });
+        vertx.eventBus().<JsonObject>localConsumer(Address.LATE_MESSAGE, request -> {
+            JsonObject ack = request.body();
+            Refusals.reply(
+                    request,
+                    keepOnce(ack.getString("acknowledged_by"), ack.getString("message"), ack.getJsonObject("alert"))
+                            .recover(failure -> failure instanceof HttpFault fault
+                                    ? Refusals.failed(fault.status(), fault.getMessage())
+                                    : Future.failedFuture(failure)));
+        });
+    }
+
+    /** A program that repeats its acknowledgement leaves one note. */
+    private Future<JsonObject> keepOnce(String by, String message, JsonObject alert) {
+        Predicate<Note> same =
+                note -> note.author().equals(by) && note.message().equals(message.strip());
+        return reads.read(() -> notes.of(alert.getString("id")).stream().anyMatch(same))
+                .compose(kept -> kept ? Future.succeededFuture(alert) : keepLateMessage(by, message, alert));
     }
 
     private static JsonObject json(Note note) {
@@ -115,20 +133,23 @@ final class NoteRoutes {
      *
      * @param reply the alert after the command, which is also the result
      */
-    Future<JsonObject> keepLateMessage(RoutingContext ctx, Command.Acknowledge ack, JsonObject reply) {
+    private Future<JsonObject> keepLateMessage(String by, String message, JsonObject reply) {
         boolean late = reply.getBoolean("unchanged", false)
-                || reply.getString("acknowledged_by") != null && !ack.by().equals(reply.getString("acknowledged_by"));
-        if (!late || ack.message().isBlank() || ack.message().equals(reply.getString("ack_message"))) {
+                || reply.getString("acknowledged_by") != null && !by.equals(reply.getString("acknowledged_by"));
+        if (!late || message.isBlank() || message.equals(reply.getString("ack_message"))) {
             return Future.succeededFuture(reply);
         }
-        return store(AlertJson.decode(reply), ack.by(), null, ack.message().strip())
-                .map(reply)
-                .recover(failure -> {
-                    HttpFault why = Responses.fault(ctx, failure);
-                    return Future.failedFuture(new HttpFault(
-                            why.status(),
-                            "the alert is already acknowledged, and your note was not saved: " + why.getMessage()));
-                });
+        return store(AlertJson.decode(reply), by, null, message.strip()).map(reply);
+    }
+
+    /** The same for a request over HTTP, which fails if the note is not saved. */
+    Future<JsonObject> keepLateMessage(RoutingContext ctx, Command.Acknowledge ack, JsonObject reply) {
+        return keepLateMessage(ack.by(), ack.message(), reply).recover(failure -> {
+            HttpFault why = Responses.fault(ctx, failure);
+            return Future.failedFuture(new HttpFault(
+                    why.status(),
+                    "the alert is already acknowledged, and your note was not saved: " + why.getMessage()));
+        });
     }
 
     /** A pending alert that does not fire is discarded, and a later one gets its id. */

@@ -168,6 +168,12 @@ public final class Address {
     public static final String AUDIT = "tocsin.local.audit";
 
     /**
+     * Monitor → API, local request. {@code {acknowledged_by, message, alert}} of an acknowledgement on the bus, whose message becomes
+     * a note if it came second; reply: the alert.
+     */
+    public static final String LATE_MESSAGE = "tocsin.local.late_message";
+
+    /**
      * Any component → {@code MemberProblems}, local publish. {@code {subject, problem}}: what this member goes on in spite
      * of; without a problem it is over. It is a warning unless {@code critical} is true. If {@code shared} is true, the alert
      * does not name this member, so that the reports of several members make one.

@@ -155,6 +155,10 @@ public final class CommandKeys {
 
     /** The answer to a command with the warnings of {@link #check}, if there are any. */
     public static JsonObject warned(JsonObject answer, List<String> warnings) {
-        return warnings.isEmpty() ? answer : answer.copy().put("warnings", new JsonArray(warnings));
+        if (warnings.isEmpty()) {
+            return answer;
+        }
+        JsonArray all = answer.getValue("warnings") instanceof JsonArray earlier ? earlier.copy() : new JsonArray();
+        return answer.copy().put("warnings", all.addAll(new JsonArray(warnings)));
     }
 }

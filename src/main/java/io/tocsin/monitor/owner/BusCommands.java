@@ -20,6 +20,7 @@ import java.util.function.Function;
 final class BusCommands {
     private static final String ALERT = "alert_id";
     private static final String BY = "requested_by";
+    private static final CommandKeys ACK = CommandKeys.ACK.with("auto_ack", "extend", ALERT);
 
     private final Vertx vertx;
     private final CommandRouter router;
@@ -32,12 +33,8 @@ final class BusCommands {
     /** Listens; each result completes when other processes can reach its address. */
     List<Future<Void>> serve() {
         return List.of(
-                serve(
-                        Address.COMMAND_ACK,
-                        "ack",
-                        "acknowledged_by",
-                        CommandKeys.ACK.with("auto_ack", "extend", ALERT),
-                        BusCommands::ack),
+                new BusCommand(Address.COMMAND_ACK, "ack", "acknowledged_by", ACK::check)
+                        .serve(vertx, this::acknowledge),
                 serve(Address.COMMAND_UNACK, "unack", BY, CommandKeys.UNACK.with(ALERT), BusCommands::unack),
                 serve(
                         Address.COMMAND_ESCALATE,
@@ -77,6 +74,23 @@ final class BusCommands {
             String address, String action, String actor, CommandKeys keys, Function<JsonObject, JsonObject> read) {
         return new BusCommand(address, action, actor, keys::check)
                 .serve(vertx, body -> router.checkAndRoute(read.apply(body)));
+    }
+
+    /** The message of a second sender becomes a note. If that is not saved, the reply has a warning, as the acknowledgement stands. */
+    private Future<JsonObject> acknowledge(JsonObject body) {
+        return router.checkAndRoute(ack(body)).compose(alert -> {
+            String by = name(body, "acknowledged_by");
+            String message = message(body, CommandKeys.ACK);
+            if (message == null || message.isBlank() || by.equals(alert.getString("acknowledged_by"))) {
+                return Future.succeededFuture(alert);
+            }
+            JsonObject late = JsonObject.of("acknowledged_by", by, "message", message, "alert", alert);
+            return vertx.eventBus()
+                    .request(Address.LATE_MESSAGE, late, Address.LOCAL)
+                    .map(alert)
+                    .otherwise(failure -> CommandKeys.warned(
+                            alert, List.of("your message was not saved as a note: " + failure.getMessage())));
+        });
     }
 
     /** Unlike over HTTP, {@code for} alone leaves a standing acknowledgement as it is: a program that repeats itself must not prolong it. */

@@ -259,6 +259,15 @@ class TocsinClientTest {
         assertThat(ackEnds.apply(example.apply("ack").put("for", "2h").put("extend", true)))
                 .isGreaterThan(ends);
         assertThat(ackEnds.apply(example.apply("ack").put("for", "forever"))).isNull();
+        JsonObject second = example.apply("ack").put("acknowledged_by", "ann").put("message", "the disk is full");
+        for (JsonObject ack : List.of(second, second, example.apply("ack").put("message", "once more"))) {
+            assertThat(request("tocsin.command.ack", ack).getString("acknowledged_by"))
+                    .isEqualTo("shop");
+        }
+        assertThat(tocsin.http().get("/api/v1/alerts/" + id + "/notes").body())
+                .containsOnlyOnce("the disk is full")
+                .contains("\"ann\"")
+                .doesNotContain("once more");
 
         assertThat(request("tocsin.command.unack", example.apply("unack")).getString("state"))
                 .isEqualTo("firing");
