@@ -7,12 +7,15 @@ import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.tables.LimitTable;
 import io.tocsin.model.Alert;
+import io.tocsin.model.Change;
 import io.tocsin.model.RuleRef;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Finds contradictions between rules. Findings of one type and subject are one alert with one meaning and one runbook, so all
@@ -102,12 +105,14 @@ public final class ConflictCheck {
      * alerts may have any type.
      */
     private void checkMatchedTypes(RuleOutline rule) {
+        Set<String> known = new TreeSet<>(alertTypes.keySet());
+        known.add(Change.REPORTED);
         rule.patterns().stream()
                 .filter(pattern -> pattern.type() == Alert.class || EventPattern.is(pattern))
                 .flatMap(pattern -> pattern.comparisons("alertType"))
                 .filter(one -> one.operator().matches("[!=]=") && one.literal() != null)
-                .filter(one -> !alertTypes.containsKey(one.literal()))
-                .forEach(one -> FactTypes.nearest(one.literal(), alertTypes.keySet())
+                .filter(one -> !known.contains(one.literal()))
+                .forEach(one -> FactTypes.nearest(one.literal(), known)
                         .ifPresent(near -> problems.add(rule.problem(
                                         one.valueAt() + 1,
                                         "no rule raises alerts of type " + one.literal(),

@@ -37,6 +37,7 @@ class IncompleteRulesTest {
                 "two-runbooks | 11:64 | names the runbook https://example.org/y, the comment https://example.org/x",
                 "same-rule-twice | 15:1 | same left side and the same finding as rule \"x is high\"; the other is in line 7",
                 "misspelt-alert-type | 17:75 | warning: no rule raises alerts of type queue_dept; did you mean queue_depth?",
+                "misspelt-change | 17:75 | warning: no rule raises alerts of type reported_chnage; did you mean reported_change?",
                 "no-rule | 1:1 | warning: contains no rule; delete it",
             })
     void errorIsReportedAtItsPlace(String file, String place, String text, @TempDir Path folder) throws Exception {
