@@ -98,6 +98,11 @@ public final class AwaitedEvidence {
         return waiting.containsKey(series) || waiting.containsKey(TREND + series);
     }
 
+    /** The alerts that wait for the next reading of a series. */
+    Set<AlertKey> waitingFor(String series) {
+        return waiting.getOrDefault(series, Set.of());
+    }
+
     void reported(Reading reading) {
         arrived(reading.key());
         String node = SourceTable.reporter(reading);

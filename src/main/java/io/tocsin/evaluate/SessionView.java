@@ -153,7 +153,7 @@ public final class SessionView {
 
     /**
      * The health of the cluster as people and programs see it: the worse of the derived and the received one; null if there is
-     * neither. Beside a derived health, a report past its ttl counts only while it {@linkplain #isEvidence is evidence} for an alert.
+     * neither. Beside a derived health, a report past its ttl counts only while it keeps an alert open that has fired.
      */
     public ClusterHealth health() {
         ClusterHealth derived = withUnknownFailedNodes(conclusions.health());
@@ -161,12 +161,20 @@ public final class SessionView {
         if (derived == null) {
             return report;
         }
-        if (report == null || !report.fresh() && !isEvidence(report.key())) {
+        if (report == null || !report.fresh() && !keepsAlertOpen(report)) {
             return derived;
         }
         Topology topology = settings.topology();
         return CombinedHealth.of(
                 derived, report, topology, topology == null ? this::knowsNode : topology.nodes()::contains);
+    }
+
+    private boolean keepsAlertOpen(ClusterHealth report) {
+        Set<AlertKey> waiting = session.awaited().waitingFor(report.key());
+        return conclusions.hasFindings(report.key())
+                || !waiting.isEmpty()
+                        && alerts.all().stream()
+                                .anyMatch(alert -> alert.firedAt() != null && waiting.contains(alert.key()));
     }
 
     /** Without a topology the rules count the nodes that have reported; a failed node that never did is one more. */
