@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Warns of rules that look for the past among the facts, which are only the open alerts and the newest reading of each series. */
 public final class PastCheck {
     private static final String GUIDE = "; see ./tocsin help guides/time";
-    private static final Pattern COUNT = Pattern.compile("([\\w$]+)\\s*:\\s*count\\s*\\(");
+    private static final Pattern COUNT = Pattern.compile("(?<![\\w$])([\\w$]++)\\s*+:\\s*+count\\s*+\\(");
     private static final List<String> NAMES =
             List.of("name", "metric", "operation", "percentile", "resourceType", "checkName");
     private static final List<String> TIMES = List.of("timestamp", "receivedAt");
