@@ -79,10 +79,7 @@ final class Coverage {
      */
     static void respond(Response response, TrackedAlert alert, Predicate<String> exists) {
         Rank shown = response.message().names().get(alert.key);
-        Page page = response.message().page();
-        List<Tie> ties = Stream.concat(
-                        page.ties(alert.key).stream(), page.explains.stream().filter(_ -> page.title.equals(alert.key)))
-                .toList();
+        List<Tie> ties = ties(response.message(), alert);
         if (!response.permitted().test(alert.key)) {
             return;
         }
@@ -100,6 +97,20 @@ final class Coverage {
                     response.at(),
                     ties.stream().filter(tie -> exists.test(tie.title())).toList());
         }
+    }
+
+    /** The alerts under which a message has shown one. A quiet message about a late cause shows even the title of its page under that. */
+    private static List<Tie> ties(Message read, TrackedAlert alert) {
+        Page page = read.page();
+        if (!page.title.equals(alert.key)) {
+            return page.ties(alert.key);
+        }
+        Stream<Tie> lateCause = alert.links().stream()
+                .filter(link -> link.cause().equals(read.headings().get(alert.key)))
+                .map(link -> new Tie(link.cause(), link.recovery()));
+        return Stream.of(page.ties(alert.key).stream(), page.explains.stream(), lateCause)
+                .flatMap(some -> some)
+                .toList();
     }
 
     /** Applies the three exceptions, to causes before their consequences. */

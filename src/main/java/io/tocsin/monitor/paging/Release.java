@@ -32,10 +32,7 @@ final class Release {
     /** Takes from an alert the pages and the response under each title after which its time to recover is over. */
     static void ifDue(TrackedAlert alert, Round round) {
         Set<String> titles = alert.ties()
-                .filter(tie -> alert.isConfirmed()
-                        && recoveryEnds(alert, tie, round)
-                                .filter(round.now::hasReached)
-                                .isPresent())
+                .filter(tie -> isDue(alert, tie, round))
                 .map(Tie::title)
                 .collect(Collectors.toSet());
         Predicate<List<Tie>> isOutlasted = ties -> ties.stream().map(Tie::title).anyMatch(titles::contains);
@@ -44,6 +41,12 @@ final class Release {
         if (alert.cover != null && isOutlasted.test(alert.cover.ties())) {
             alert.uncover(round.now.instant);
         }
+    }
+
+    /** Whether an alert still fails after its time to recover from a title. */
+    static boolean isDue(TrackedAlert alert, Tie tie, Round round) {
+        return alert.isConfirmed()
+                && recoveryEnds(alert, tie, round).filter(round.now::hasReached).isPresent();
     }
 
     /** Until when an alert may outlast a title; empty if that still fails. */

@@ -63,7 +63,7 @@ final class Sharing {
                 .anyMatch(cause -> page.ties.containsKey(cause.key) || page.title.equals(cause.key));
     }
 
-    /** Notes under which alerts a page shows one. Those that ask nobody for a response do not count, as the alert pages beside them. */
+    /** Notes under which alerts a page shows one. Those that ask nobody for a response do not count, nor those that it has outlasted. */
     void list(Page page, TrackedAlert alert) {
         page.headings.put(
                 alert.key,
@@ -76,6 +76,7 @@ final class Sharing {
                 alert.key,
                 incidents.ties(alert, round.alert(page.title)).stream()
                         .filter(tie -> round.alert(tie.title()).needsResponse())
+                        .filter(tie -> !Release.isDue(alert, tie, round))
                         .toList());
     }
 
