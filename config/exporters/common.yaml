@@ -1,5 +1,5 @@
 # What many exporters have in common.
-# docs/prometheus.md#map-another-exporter explains the keys.
+# docs/reference/mappings.md explains the keys.
 
 drop:
   - "*_created"

@@ -1,5 +1,5 @@
 # Java applications: jmx_exporter, the Prometheus client for Java, Micrometer, OpenTelemetry.
-# docs/prometheus.md#map-another-exporter explains the keys.
+# docs/reference/mappings.md explains the keys.
 
 programs:
   java:

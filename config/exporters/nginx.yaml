@@ -1,5 +1,5 @@
 # nginx-prometheus-exporter.
-# docs/prometheus.md#map-another-exporter explains the keys.
+# docs/reference/mappings.md explains the keys.
 
 programs:
   nginx:

@@ -1,5 +1,5 @@
 # node_exporter on FreeBSD, OpenBSD, NetBSD and DragonFly: what differs from node.yaml.
-# docs/prometheus.md#map-another-exporter explains the keys.
+# docs/reference/mappings.md explains the keys.
 
 programs:
   bsd:

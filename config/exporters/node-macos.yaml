@@ -1,5 +1,5 @@
 # node_exporter on macOS: what differs from node.yaml.
-# docs/prometheus.md#map-another-exporter explains the keys.
+# docs/reference/mappings.md explains the keys.
 
 programs:
   macos:

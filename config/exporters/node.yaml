@@ -1,6 +1,6 @@
 # node_exporter: cpu, memory, disks and network of a node become resource_usage, with the values that Tocsin's own
 # collector has for the same node.
-# docs/prometheus.md#map-another-exporter explains the keys.
+# docs/reference/mappings.md explains the keys.
 
 programs:
   node:

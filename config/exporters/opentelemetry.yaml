@@ -1,5 +1,5 @@
 # The receiver hostmetrics of the OpenTelemetry Collector.
-# docs/prometheus.md#map-another-exporter explains the keys.
+# docs/reference/mappings.md explains the keys.
 
 one_per_node: [system_*]
 

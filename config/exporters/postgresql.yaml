@@ -1,5 +1,5 @@
 # postgres_exporter.
-# docs/prometheus.md#map-another-exporter explains the keys.
+# docs/reference/mappings.md explains the keys.
 
 programs:
   postgres:

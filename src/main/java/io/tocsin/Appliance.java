@@ -589,7 +589,7 @@ public final class Appliance implements AutoCloseable {
         if (!actions.isEmpty()) {
             LOG.warn(
                     LogFamily.ACTION,
-                    "⚠️ there is no recovery action {}: rules ask for it, but nothing is run; see ./tocsin help rules#recovery-actions",
+                    "⚠️ there is no recovery action {}: rules ask for it, but nothing is run; see ./tocsin help guides/recovery-actions",
                     String.join(" or ", actions));
         }
         LOG.info(

@@ -60,12 +60,12 @@ shared:
   message:
     allowed:
       {list: true, example: [db, web], about: "the values of a label that its target has, as in channel: \"#{{label.team}}\"; see
-       ./tocsin help notifications#a-channel-for-each-team"}
+       ./tocsin help reference/receivers#a-target-from-a-label"}
     default: {list: or_one, example: "#alerts", about: "with allowed: the target of alerts with another value or none"}
     link:
       {example: "https://tocsin.example.org", words: [none], otherwise: http.link, about: "base URL of links; none: no links"}
     title:
-      {type: template, example: "[prod] {{title}}", about: "a template, see ./tocsin help notifications#change-the-wording"}
+      {type: template, example: "[prod] {{title}}", about: "a template, see ./tocsin help reference/templates"}
     text: {type: template, example: "{{message}} in {{cluster}}", about: a template}
     time_zone:
       {type: zone, example: Asia/Tokyo, otherwise: "that of its person or rota, else time_zone", field: zone, about: of its readers}
@@ -433,7 +433,7 @@ configuration:
               just true. See ./tocsin help guides/certificates"
             include: [tls_client]
       scrape:
-        about: Prometheus endpoints that this process scrapes, by the name of the job; see ./tocsin help prometheus#scrape-exporters.
+        about: Prometheus endpoints that this process scrapes, by the name of the job; see ./tocsin help guides/node-exporter.
         entry: node
         reload: true
         include: [headers, login]
@@ -569,7 +569,7 @@ configuration:
 
   recovery:
     about: Actions that rules can run by their names when an alert fires, each with command or url; see
-      ./tocsin help rules#recovery-actions.
+      ./tocsin help guides/recovery-actions.
     skippable: true
     reload: true
     entry: restart-store
@@ -612,7 +612,7 @@ configuration:
       quorum: {type: number, min: 1, example: 2, otherwise: the majority, about: up to the number of nodes}
 
   exporters:
-    about: The files in the folder exporters/ by their names; ./tocsin help prometheus describes them.
+    about: The files in the folder exporters/ by their names; ./tocsin help reference/mappings describes them.
     internal: true
     skippable: true
     reload: true

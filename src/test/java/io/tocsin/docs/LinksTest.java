@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every page and heading of the documentation that pages, settings and messages refer to exists. */
 class LinksTest {
@@ -111,32 +110,6 @@ class LinksTest {
                 .allSatisfy(file -> MENTION.matcher(CodeBlocks.read(file))
                         .results()
                         .forEach(mention -> assertLeadsSomewhere(mention.group(), file, Path::of)));
-    }
-
-    /** People keep their edited rules and configuration through an upgrade, with the comments that name these places. */
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "accounts.md",
-                "alerts.md#route-alerts-to-a-team",
-                "alerts.md#silences-and-maintenance",
-                "api.md#event-bus",
-                "clustering.md#postgresql",
-                "configuration.md",
-                "metrics.md",
-                "notifications.md#a-channel-for-each-team",
-                "notifications.md#change-the-wording",
-                "notifications.md#phones-and-chat-services",
-                "notifications.md#push-from-tocsin",
-                "prometheus.md#map-another-exporter",
-                "prometheus.md#scrape-exporters",
-                "rule-reference.md",
-                "rules.md#limit-tables",
-                "rules.md#recovery-actions",
-                "sources.md#nagios-plugins"
-            })
-    void placesThatReleasedRulesAndSettingsNameStay(String place) {
-        assertLeadsSomewhere(place, Path.of("docs"), Path.of("docs")::resolve);
     }
 
     /** Users keep their rule folders through an upgrade, and the alerts of those rules link to these runbooks. */

@@ -193,8 +193,8 @@ class AggregateRulesTest {
 
     @Test
     void examplesOfTheManualLoadWithoutWarningsAndFire() throws IOException, RuleProblems {
-        String examples = Pattern.compile("(?s)```drl\n(.*?)```")
-                .matcher(Files.readString(Path.of("docs/guides/aggregates.md")))
+        String examples = Pattern.compile("(?s)```drl\n(// rules/site/sums.drl.*?)```")
+                .matcher(Files.readString(Path.of("docs/guides/windows.md")))
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining());

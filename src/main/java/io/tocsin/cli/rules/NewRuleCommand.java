@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Create a rule and its scenario from a template.",
             "Both pass check and test unchanged. The rule is a draft, which running members ignore, until its first line"
-                    + " is deleted. Existing files are not overwritten. ./tocsin help rules#cookbook explains the"
+                    + " is deleted. Existing files are not overwritten. ./tocsin help guides/cookbook explains the"
                     + " kinds."
         },
         footer = {"", "Examples:", "  ./tocsin new rule --list", "  ./tocsin new rule threshold queue_depth"})

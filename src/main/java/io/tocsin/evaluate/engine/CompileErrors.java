@@ -175,7 +175,7 @@ public final class CompileErrors {
                 return problem(
                         find("init"),
                         "Drools cannot compile this init and action",
-                        "use a function instead, such as sum($v * $w); see ./tocsin help guides/aggregates");
+                        "use a function instead, such as sum($v * $w); see ./tocsin help guides/windows#functions");
             }
             Matcher function = NO_FUNCTION.matcher(message);
             if (function.find()) {

@@ -5,4 +5,4 @@ keys:
   nagios:
     {type: command, example: [/usr/lib/nagios/plugins/check_disk, -w, 20%, -c, 10%, -p, /],
      nonempty: "write the program and its arguments, such as [/usr/lib/nagios/plugins/check_load]",
-     about: "a plugin, see ./tocsin help sources#nagios-plugins"}
+     about: "a plugin, see ./tocsin help reference/probes#run-a-nagios-plugin"}

@@ -2,7 +2,7 @@
 section: receivers
 kinds:
   webhook:
-    about: any service that takes HTTP requests, see ./tocsin help notifications#phones-and-chat-services
+    about: any service that takes HTTP requests, see ./tocsin help guides/webhooks
     by_label: [url, url_file]
     include: [headers, plain_http, message]
     keys:

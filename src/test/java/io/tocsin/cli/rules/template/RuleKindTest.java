@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Rules from templates pass the same checks and tests as the shipped rules, beside them. */
@@ -137,20 +138,21 @@ class RuleKindTest {
         assertThat(result.get(0)).as("%s", result.get(1)).isEqualTo(0);
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"windows, windows.md", "quorum, cookbook.md"})
     @Slow
-    void examplesOfWindowsPassCheckAndTestsBesideTheShippedRules() throws Exception {
+    void furtherExamplesPassCheckAndTestsBesideTheShippedRules(String folder, String page) throws Exception {
         copyShipped("");
-        Path windows = Files.createDirectory(rules.resolve("site"));
-        String guide = Files.readString(Path.of("docs/guides/windows.md"));
-        try (Stream<Path> files = Files.list(COOKBOOK.resolve("windows"))) {
+        Path site = Files.createDirectory(rules.resolve("site"));
+        String guide = Files.readString(Path.of("docs/guides", page));
+        try (Stream<Path> files = Files.list(COOKBOOK.resolve(folder))) {
             for (Path file : files.toList()) {
-                Files.copy(file, windows.resolve(file.getFileName()));
+                Files.copy(file, site.resolve(file.getFileName()));
                 assertThat(guide).contains(file.getFileName().toString().replace(".scenario.yaml", ".drl"));
             }
         }
         assertThat(RuleCheck.check(rules, false).problems()).isEmpty();
-        List<Object> result = test(rules, List.of(windows));
+        List<Object> result = test(rules, List.of(site));
         assertThat(result.get(0)).as("%s", result.get(1)).isEqualTo(0);
     }
 

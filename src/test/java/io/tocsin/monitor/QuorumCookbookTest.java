@@ -11,8 +11,8 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules of the guide about a quorum, while the nodes go on sending other metrics. */
-class QuorumGuideTest {
+/** The cookbook's rules about a quorum, while the nodes go on sending other metrics. */
+class QuorumCookbookTest {
     /** Each word names the members that report for ten minutes, or is a restart, a crash that saves no totals, or an hour's stop. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -30,7 +30,7 @@ class QuorumGuideTest {
             3 | abcde ab abc                       | FIRED RESOLVED
             """)
     void oneAlertLastsWhileTooFewMembersServe(int needed, String story, String expected) throws Exception {
-        String drl = Files.readString(Path.of("docs/guides/quorum.md")).split("```(drl)?")[1];
+        String drl = Files.readString(Path.of("docs/cookbook/quorum/ensembles.drl"));
         String exceptions = "alert,severity,labels,limit\nensemble_quorum,critical,ensemble=of3,3\n";
         try (RuleSet rules = RuleSet.of(Map.of("x.drl", drl, "exceptions.csv", exceptions));
                 MonitorFixture monitor = new MonitorFixture(rules)) {
