@@ -27,7 +27,7 @@ import io.tocsin.config.reload.RuleReload;
 import io.tocsin.config.reload.RunningAppliance;
 import io.tocsin.connect.Connector;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.engine.CompiledRuleCache;
+import io.tocsin.evaluate.cache.RuleCache;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.membership.ApplianceClock;
 import io.tocsin.membership.HazelcastSettings;
@@ -241,7 +241,7 @@ public final class Appliance implements AutoCloseable {
     }
 
     private RuleSet loadRules() {
-        CompiledRuleCache.useFolder(settings.store().data().resolve(CompiledRuleCache.IN_DATA));
+        RuleCache.useFolder(settings.store().data().resolve(RuleCache.IN_DATA));
         try {
             return reload.load();
         } catch (RuleProblems problems) {

@@ -8,7 +8,7 @@ import io.tocsin.cli.rules.test.TestRun;
 import io.tocsin.cli.run.check.RotaComparison;
 import io.tocsin.cli.run.check.RuleCheck;
 import io.tocsin.config.Kinds;
-import io.tocsin.evaluate.engine.CompiledRuleCache;
+import io.tocsin.evaluate.cache.RuleCache;
 import io.tocsin.notify.part.MessagePreview;
 import io.tocsin.platform.execute.CommandRun;
 import io.tocsin.platform.log.LogOutput;
@@ -22,7 +22,7 @@ public final class Main {
     public static void main(String[] args) {
         LogOutput.keepOutOfOutput();
         CommandRun.avoidSpawnHelper();
-        CompiledRuleCache.useFolderOfUser(System.getenv());
+        RuleCache.useFolderOfUser(System.getenv());
         System.exit(Cli.run(args, Terminal.system(), services()));
     }
 

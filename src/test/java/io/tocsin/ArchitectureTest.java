@@ -283,15 +283,16 @@ class ArchitectureTest {
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
+            evaluate.cache  | platform.binary                           | org.kie.api                          | keeps bytes between processes, whatever they mean
             evaluate.declared | model                                   | org.kie.api.. org.objectweb.asm..    | makes the classes of declared facts, which the parser needs already
             evaluate.parse  | evaluate.declared evaluate.exceptions sources display labels platform.files | org.kie.api.. org.drools.drl.. org.kie.internal.builder.conf | reads the text of rules by its syntax tree; the parser takes its language level from that one internal package
             evaluate.tables | evaluate.parse evaluate.routes evaluate.exceptions tracking sources display labels | org.kie.api..                  | reads tables, and writes the rules that their rows stand for
             evaluate.checks | evaluate.parse evaluate.tables display labels | org.kie.api.. org.drools.drl..       | judges rules by their text
             evaluate.earlier | evaluate.parse evaluate.routes display    | org.kie.api.. org.drools.drl..       | adapts the texts and annotations of earlier releases
-            evaluate.rules  | evaluate.earlier evaluate.parse evaluate.tables evaluate.checks evaluate.routes evaluate.exceptions sources display labels | org.kie.api.. org.drools.drl.. | loads a folder without compiling it
-            evaluate.engine | evaluate.declared evaluate.parse evaluate.rules evaluate.exceptions display | org.kie.. org.drools.. org.objectweb.asm.. | everything beyond the public API of Drools is here, so that an upgrade concerns one folder
+            evaluate.rules  | evaluate.cache platform.binary evaluate.earlier evaluate.parse evaluate.tables evaluate.checks evaluate.routes evaluate.exceptions sources display labels | org.kie.api.. org.drools.drl.. | loads a folder without compiling it
+            evaluate.engine | evaluate.cache evaluate.declared evaluate.parse evaluate.rules evaluate.exceptions display | org.kie.. org.drools.. org.objectweb.asm.. | everything beyond the public API of Drools is here, so that an upgrade concerns one folder
             evaluate.why    | evaluate.parse evaluate.rules evaluate.engine evaluate.exceptions | org.kie.api.. org.drools.model.. com.github.javaparser.. | explains a rule by its model
-            evaluate        | evaluate.declared evaluate.earlier evaluate.routes evaluate.exceptions evaluate.parse evaluate.tables evaluate.rules evaluate.engine evaluate.why platform.binary tracking sources display labels | org.kie.api.. org.drools.model..    | runs sessions by the public API
+            evaluate        | evaluate.cache evaluate.declared evaluate.earlier evaluate.routes evaluate.exceptions evaluate.parse evaluate.tables evaluate.rules evaluate.engine evaluate.why platform.binary tracking sources display labels | org.kie.api.. org.drools.model..    | runs sessions by the public API
             """)
     void evaluateIsLayered(String area, String ours, String drools, String reason) {
         List<String> allowed =

@@ -1,6 +1,7 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.display.RuleInfo;
+import io.tocsin.evaluate.cache.TextDigest;
 import io.tocsin.evaluate.declared.ConcludedFact;
 import io.tocsin.evaluate.declared.ConcludedFacts;
 import io.tocsin.evaluate.earlier.OlderRules;
@@ -24,12 +25,12 @@ import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleMarks;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.RuleProblems;
-import io.tocsin.evaluate.parse.StaleReadings;
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.evaluate.rules.DrlFiles;
 import io.tocsin.evaluate.rules.ReadMetrics;
 import io.tocsin.evaluate.rules.RuleFiles;
+import io.tocsin.evaluate.rules.RuleGraph;
 import io.tocsin.evaluate.tables.ExternalReference;
 import io.tocsin.evaluate.tables.LimitDrl;
 import io.tocsin.evaluate.tables.LimitGroup;
@@ -82,7 +83,7 @@ public final class RuleSet implements AutoCloseable {
     /** Held so that a rule set with the same DRL, such as the one after the edit of a table, need not parse it again. */
     private final DrlFiles drlFiles;
 
-    private final FactGraph graph;
+    private final RuleGraph graph;
     private final Set<String> functionFiles;
     private final String hash;
     private final Map<String, String> texts;
@@ -145,7 +146,7 @@ public final class RuleSet implements AutoCloseable {
     private RuleSet(CompiledRules compiled, Map<String, String> texts, RuleFiles files, List<String> drafts) {
         this.compiled = compiled;
         this.standIns = null;
-        this.hash = RuleCompiler.digest(texts).substring(0, 12);
+        this.hash = TextDigest.of(texts).substring(0, 12);
         this.texts = Map.copyOf(texts);
         this.rules = Map.copyOf(files.rules());
         this.marks = files.marks();
@@ -153,10 +154,7 @@ public final class RuleSet implements AutoCloseable {
                 .filter(RuleAttributes::isDisabled)
                 .map(rule -> rule.ref().name())
                 .collect(Collectors.toUnmodifiableSet());
-        this.onStaleReadings = rules.values().stream()
-                .filter(rule -> StaleReadings.areAskedBy(rule, files.graph()))
-                .map(rule -> rule.ref().name())
-                .collect(Collectors.toUnmodifiableSet());
+        this.onStaleReadings = files.onStaleReadings();
         this.trends = Set.copyOf(files.trends());
         this.everyTrend = trends.contains("*");
         this.windows = files.windows();
@@ -395,9 +393,7 @@ public final class RuleSet implements AutoCloseable {
         if (compiled != null && compiled.result().failed()) {
             problems.addAll(CompileErrors.locate(files, compiled.result()));
         }
-        if (problems.isEmpty()
-                && files.compilableRules().isEmpty()
-                && files.limits().isEmpty()) {
+        if (problems.isEmpty() && !files.hasRuleInDrl() && files.limits().isEmpty()) {
             problems.add(
                     files.rules().isEmpty()
                             ? RuleProblem.error(
@@ -471,7 +467,7 @@ public final class RuleSet implements AutoCloseable {
     }
 
     /** Which rules build on which others through declared facts. */
-    public FactGraph graph() {
+    public RuleGraph graph() {
         return graph;
     }
 
@@ -634,7 +630,7 @@ public final class RuleSet implements AutoCloseable {
 
     /** What those of one rule ask for, with the rules that it builds on. */
     public List<WindowNeeds> windowNeeds(String rule) {
-        if (graph.behind(rule).isEmpty()) {
+        if (graph.namesBehind(rule).isEmpty()) {
             return windows.getOrDefault(rule, List.of());
         }
         return Stream.concat(Stream.of(rule), graph.namesBehind(rule).stream())

@@ -9,7 +9,7 @@ import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.Settings;
 import io.tocsin.config.reload.RuleReload;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.engine.CompiledRuleCache;
+import io.tocsin.evaluate.cache.RuleCache;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.Text;
 import io.tocsin.store.RuleLookup;
@@ -55,7 +55,7 @@ final class RulesCompileCommand extends Subcommand {
         }
         errors.forEach(reply::warn);
         boolean canFallBack = compileLastInForce(settings, compiled);
-        Optional<String> failure = CompiledRuleCache.writeFailure();
+        Optional<String> failure = RuleCache.writeFailure();
         if (failure.isPresent()) {
             throw Exit.failure("the compiled rules are not kept, as " + failure.get());
         }
@@ -77,7 +77,7 @@ final class RulesCompileCommand extends Subcommand {
     private Settings prepare() {
         Path folder = config.data(null, data);
         try {
-            CompiledRuleCache.useFolderOfMember(folder);
+            RuleCache.useFolderOfMember(folder);
             return config.loadForStart(terminal, folder).settings();
         } catch (IOException unusable) {
             throw Exit.failure(unusable.getMessage());

@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.engine;
 
+import io.tocsin.evaluate.cache.TextDigest;
 import io.tocsin.evaluate.parse.DrlText;
 import io.tocsin.evaluate.parse.RuleFunction;
 import io.tocsin.evaluate.parse.RuleFunctions;
@@ -72,7 +73,7 @@ final class CompilerFiles {
                     .filter(used::add)
                     .forEach(unread::add);
         }
-        return RuleCompiler.digest(Map.of(file.text(), String.join("\n", used)));
+        return TextDigest.of(Map.of(file.text(), String.join("\n", used)));
     }
 
     String fingerprint(String file) {

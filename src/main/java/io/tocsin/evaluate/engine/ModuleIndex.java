@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.engine;
 
+import io.tocsin.evaluate.cache.TextDigest;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +30,7 @@ record ModuleIndex(Set<String> fingerprints) {
 
     /** Identifies the module: 32 hex digits. */
     String digest() {
-        return RuleCompiler.digest(Map.of("", text())).substring(0, 32);
+        return TextDigest.of(Map.of("", text())).substring(0, 32);
     }
 
     /** Those of the named files whose rules the module has. */

@@ -6,13 +6,9 @@ import io.tocsin.evaluate.parse.DeclaredTypes;
 import io.tocsin.evaluate.parse.DrlRewriter;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Sha256;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -226,17 +222,5 @@ public final class RuleCompiler {
         Map<String, Rule> rules = new HashMap<>();
         result.models().forEach(model -> model.getRules().forEach(rule -> rules.put(rule.getName(), rule)));
         return rules;
-    }
-
-    /** SHA-256 over names and texts, in hex. */
-    public static String digest(Map<String, String> texts) {
-        MessageDigest digest = Sha256.digest();
-        texts.forEach((name, text) -> {
-            digest.update(name.getBytes(StandardCharsets.UTF_8));
-            digest.update((byte) 0);
-            digest.update(text.getBytes(StandardCharsets.UTF_8));
-            digest.update((byte) 0);
-        });
-        return HexFormat.of().formatHex(digest.digest());
     }
 }

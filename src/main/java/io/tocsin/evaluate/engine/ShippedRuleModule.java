@@ -3,6 +3,7 @@ package io.tocsin.evaluate.engine;
 import io.tocsin.evaluate.engine.IncrementalCompilation.Candidate;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
+import io.tocsin.evaluate.rules.ShippedSummary;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -54,8 +55,9 @@ public final class ShippedRuleModule {
      * @param args the folder of the rules, and the folder of the classes
      */
     public static void main(String[] args) throws IOException {
-        Map<String, String> texts =
-                new RuleFiles(RuleFolder.read(Path.of(args[0]), false).texts()).compilable();
+        RuleFiles files = new RuleFiles(RuleFolder.read(Path.of(args[0]), false).texts());
+        ShippedSummary.write(files, Path.of(args[1]));
+        Map<String, String> texts = files.compilable();
         Path folder = Path.of(args[1])
                 .resolve(ShippedRuleModule.class.getPackageName().replace('.', '/'));
         Files.deleteIfExists(folder.resolve(INDEX));

@@ -29,7 +29,7 @@ public final class DeclaredTypes {
     private final Map<String, Class<?>> types = new TreeMap<>();
 
     /** Reads files as they are written, or as the compiler gets them, with the {@link #imports} in place of the declarations. */
-    DeclaredTypes(Collection<DrlText> files) {
+    public DeclaredTypes(Collection<DrlText> files) {
         for (DrlText file : files) {
             file.declarations().forEach(section -> all.add(FactDeclaration.of(file, section)));
             if (file.text().contains(IMPORT)) {

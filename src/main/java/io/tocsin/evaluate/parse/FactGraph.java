@@ -4,7 +4,6 @@ import io.tocsin.display.RuleInfo;
 import io.tocsin.model.DeclaredFact;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -63,22 +62,6 @@ public final class FactGraph {
     /** The rules that the rule of a name builds on, directly or through others, nearest first. */
     public List<RuleOutline> behind(String rule) {
         return behind.getOrDefault(rule, List.of());
-    }
-
-    /** The names of these. */
-    public List<String> namesBehind(String rule) {
-        return behind(rule).stream().map(one -> one.info().ref().name()).toList();
-    }
-
-    /** The names of some rules, and of all that build on one of them. */
-    public Set<String> withDependents(Set<String> rules) {
-        Set<String> all = new HashSet<>(rules);
-        if (!rules.isEmpty()) {
-            behind.keySet().stream()
-                    .filter(rule -> !Collections.disjoint(namesBehind(rule), rules))
-                    .forEach(all::add);
-        }
-        return Set.copyOf(all);
     }
 
     /** The patterns of a rule and of those that it builds on. */

@@ -1,8 +1,6 @@
 package io.tocsin.evaluate.rules;
 
-import io.tocsin.evaluate.parse.FactPattern;
 import io.tocsin.evaluate.parse.FactPattern.Role;
-import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.tables.RaisedAlert;
 import io.tocsin.model.Alert;
 import io.tocsin.model.HealthCheck;
@@ -16,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -29,8 +26,6 @@ import java.util.stream.Collectors;
 public record AlertInputs(String alertType, Severity severity, List<List<RuleInput>> needs) {
     /** A rule that needs one of these keeps an alert open or judges whole nodes, whatever they send. */
     private static final Set<Class<?>> NOT_OF_SERIES = Set.of(Alert.class, Source.class, Topology.class);
-
-    private static final Pattern DETAILS = Pattern.compile("\\bdetails\\b");
 
     /**
      * Those of all enabled rules that say which series they read. Changes are left out, as they do not watch for a fault. So are
@@ -45,7 +40,7 @@ public record AlertInputs(String alertType, Severity severity, List<List<RuleInp
     /** The same for files that are parsed already. */
     public static List<AlertInputs> of(RuleFiles files) {
         Map<String, List<RuleInput>> inputs = RuleInputs.of(files);
-        files.outlines().stream()
+        files.summaries().stream()
                 .filter(rule -> files.graph().patterns(rule).anyMatch(AlertInputs::needsOtherFact)
                         || judgesProbes(
                                 rule, inputs.getOrDefault(rule.info().ref().name(), List.of())))
@@ -61,26 +56,22 @@ public record AlertInputs(String alertType, Severity severity, List<List<RuleInp
         return all;
     }
 
-    private static boolean needsOtherFact(FactPattern pattern) {
-        return pattern.type() != null && pattern.role() != Role.NOT && NOT_OF_SERIES.contains(pattern.type());
+    private static boolean needsOtherFact(PatternSummary pattern) {
+        return pattern.role() != Role.NOT && NOT_OF_SERIES.stream().anyMatch(pattern::is);
     }
 
     /**
      * Whether a rule names no series, and compares several checks or reads their details. A check that is made of a metric such as
      * {@code pg_up} would fit its inputs, but is not enough to raise its alert.
      */
-    private static boolean judgesProbes(RuleOutline rule, List<RuleInput> inputs) {
+    private static boolean judgesProbes(RuleSummary rule, List<RuleInput> inputs) {
         boolean anyCheck = inputs.stream()
                 .allMatch(input ->
                         input.type() == HealthCheck.class && input.selectors().isEmpty());
         long checks = rule.patterns().stream()
-                .filter(pattern -> pattern.type() == HealthCheck.class && pattern.role() != Role.NOT)
+                .filter(pattern -> pattern.is(HealthCheck.class) && pattern.role() != Role.NOT)
                 .count();
-        return anyCheck
-                && (checks > 1
-                        || DETAILS.matcher(rule.text().code())
-                                .region(rule.when(), rule.then())
-                                .find());
+        return anyCheck && (checks > 1 || rule.needs().details());
     }
 
     private static List<List<RuleInput>> needs(List<RuleInput> inputs) {

@@ -93,7 +93,7 @@ public final class AlertTypeRules {
                                 && rule.patterns().stream()
                                         .filter(one -> one.type() == Alert.class)
                                         .anyMatch(this::namesType)
-                        : parsed.graph().patterns(rule).anyMatch(this::mayMatchAlert))
+                        : parsed.drlFiles().parsed().graph().patterns(rule).anyMatch(this::mayMatchAlert))
                 .map(rule -> rule.info().ref())
                 .toList();
     }

@@ -51,9 +51,6 @@ final class CompilerInput {
     /** The functions that left sides call. The compiler does not find one there that returns a {@code List<String>}. */
     private final Set<String> inLeftSides = new HashSet<>();
 
-    /** Null until asked for. */
-    private Map<String, String> all;
-
     /** Of files with these errors. A rule or function is left out if it, its header or a function that it uses has one. */
     CompilerInput(Collection<RuleFile> files, RuleFunctions functions, FactGraph graph, List<RuleProblem> errors) {
         this.graph = graph;
@@ -96,11 +93,8 @@ final class CompilerInput {
     }
 
     /** All that is sound, by file name. */
-    synchronized Map<String, String> all() {
-        if (all == null) {
-            all = texts(soundRules, Set.copyOf(soundFunctions));
-        }
-        return new TreeMap<>(all);
+    Map<String, String> all() {
+        return texts(soundRules, Set.copyOf(soundFunctions));
     }
 
     /** Some rules and functions, with the functions that they use and the imports that all files share. */

@@ -1,8 +1,6 @@
 package io.tocsin.evaluate.rules;
 
 import io.tocsin.evaluate.parse.EventSpec;
-import io.tocsin.evaluate.parse.FactPattern;
-import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.tables.ExpectedMetric;
 import io.tocsin.evaluate.tables.LimitGroup;
 import io.tocsin.model.Metric;
@@ -11,11 +9,6 @@ import io.tocsin.sources.CounterRate;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.drools.drl.ast.descr.AccumulateDescr;
-import org.drools.drl.ast.descr.BaseDescr;
-import org.drools.drl.ast.descr.ConditionalElementDescr;
-import org.drools.drl.ast.descr.ForallDescr;
-import org.drools.drl.ast.descr.PatternDescr;
 
 /**
  * The metrics that the rules of a set read, in a pattern, a window, a total, a trend or a row of a limit table. No conclusion depends
@@ -57,10 +50,10 @@ public record ReadMetrics(boolean all, Set<String> names, Set<String> ofTables, 
                 .flatMap(spec -> spec.metrics().stream())
                 .forEach(metric -> names.addAll(EventSpec.readingNames(metric)));
         Set<String> endings = new HashSet<>();
-        for (RuleOutline rule : files.outlines()) {
-            for (FactPattern pattern : rule.patterns()) {
-                if (pattern.type() == Metric.class) {
-                    for (RuleInput input : RuleInputs.of(rule, pattern, -1).toList()) {
+        for (RuleSummary rule : files.summaries()) {
+            for (PatternSummary pattern : rule.patterns()) {
+                if (pattern.is(Metric.class)) {
+                    for (RuleInput input : pattern.inputs().toList()) {
                         List<String> whole = literals(input, InputSelector.Operator.EQUALS);
                         List<String> ends =
                                 whole.isEmpty() ? literals(input, InputSelector.Operator.ENDS_WITH) : List.of();
@@ -68,7 +61,7 @@ public record ReadMetrics(boolean all, Set<String> names, Set<String> ofTables, 
                         endings.addAll(ends);
                         all |= whole.isEmpty() && ends.isEmpty();
                     }
-                    all |= isWholeForall(pattern, rule.tree().getLhs());
+                    all |= pattern.wholeForall();
                 }
             }
         }
@@ -83,18 +76,6 @@ public record ReadMetrics(boolean all, Set<String> names, Set<String> ofTables, 
                 .filter(values -> values.stream().noneMatch(name -> name.contains("\\")))
                 .findFirst()
                 .orElse(List.of());
-    }
-
-    /** A {@code forall} with a single pattern fails on any fact that does not fit, so it also reads other names. */
-    private static boolean isWholeForall(FactPattern pattern, BaseDescr element) {
-        if (element instanceof ForallDescr forall) {
-            return forall.getDescrs().size() == 1 && forall.getDescrs().get(0) == pattern.tree();
-        }
-        if (element instanceof PatternDescr result && result.getSource() instanceof AccumulateDescr accumulate) {
-            return isWholeForall(pattern, accumulate.getInput());
-        }
-        return element instanceof ConditionalElementDescr group
-                && group.getDescrs().stream().anyMatch(child -> isWholeForall(pattern, child));
     }
 
     /** Whether a rule reads the {@link Metric}s of a name. */

@@ -9,21 +9,15 @@ import io.tocsin.evaluate.earlier.SplitDefaults;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.parse.DeclaredTypes;
 import io.tocsin.evaluate.parse.DrlText;
-import io.tocsin.evaluate.parse.EventPattern;
 import io.tocsin.evaluate.parse.EventSpec;
 import io.tocsin.evaluate.parse.FactGraph;
-import io.tocsin.evaluate.parse.FactPattern;
-import io.tocsin.evaluate.parse.FactPattern.Comparison;
-import io.tocsin.evaluate.parse.RuleAttributes;
-import io.tocsin.evaluate.parse.RuleFile;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleFunction;
-import io.tocsin.evaluate.parse.RuleFunctions;
 import io.tocsin.evaluate.parse.RuleMarks;
 import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.StaleReadings;
 import io.tocsin.evaluate.parse.WindowNeeds;
-import io.tocsin.evaluate.parse.WindowPattern;
 import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.evaluate.tables.ExceptionFiles;
 import io.tocsin.evaluate.tables.ExternalReference;
@@ -35,8 +29,6 @@ import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.evaluate.tables.RowNames;
 import io.tocsin.evaluate.tables.SpellingCheck;
 import io.tocsin.model.Statistics;
-import io.tocsin.model.TimeOfDay;
-import io.tocsin.model.Trend;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +44,7 @@ public final class RuleFiles {
     private final List<String> names;
     private final DrlFiles drlFiles;
     private final List<LimitTable> tables = new ArrayList<>();
-    private final List<RuleOutline> outlines = new ArrayList<>();
+    private final List<RuleSummary> summaries = new ArrayList<>();
     private final Map<String, RuleInfo> rules = new TreeMap<>();
     private final List<RuleProblem> errors = new ArrayList<>();
     private final List<RuleProblem> reviewProblems = new ArrayList<>();
@@ -63,9 +55,10 @@ public final class RuleFiles {
     private final ExceptionFiles exceptions;
     private final RowNames rowNames = new RowNames();
     private final ConflictCheck conflicts;
-    private final RuleFunctions functions;
-    private final FactGraph graph;
-    private final CompilerInput input;
+    private final RuleGraph graph;
+
+    /** Null until asked for. */
+    private CompilerInput input;
 
     /** Parses and checks the files of a folder. */
     public RuleFiles(RuleFolder folder) {
@@ -82,10 +75,13 @@ public final class RuleFiles {
         Map<String, String> texts = completed.texts();
         reviewProblems.addAll(completed.warnings());
         drlFiles = DrlFiles.among(texts);
-        functions = drlFiles.functions();
-        errors.addAll(drlFiles.errors());
-        reviewProblems.addAll(drlFiles.reviewProblems());
-        raised.addAll(drlFiles.raised());
+        DrlSummary drl = drlFiles.summary();
+        errors.addAll(drl.errors());
+        reviewProblems.addAll(drl.reviewProblems());
+        drl.rules()
+                .filter(RuleSummary::enabled)
+                .forEach(rule -> rule.raised()
+                        .forEach(one -> raised.add(one.by(rule.info().ref()))));
         Map<String, String> routeTexts = new HashMap<>();
         texts.forEach((name, text) -> {
             if (ExceptionFiles.isTable(name, text)) {
@@ -95,16 +91,19 @@ public final class RuleFiles {
             } else if (RuleFolder.isTable(name)) {
                 add(new LimitTable(name, RuleFolder.normal(text)));
             } else {
-                for (RuleOutline rule : drlFiles.byName().get(name).rules()) {
-                    outlines.add(rule);
+                for (RuleSummary rule : drl.files().get(name).rules()) {
+                    summaries.add(rule);
                     add(rule.info());
                 }
             }
         });
-        graph = new FactGraph(outlines);
-        outlines.forEach(rule -> rules.replace(rule.info().ref().name(), rule.info(), graph.withRulesBehind(rule)));
+        graph = new RuleGraph(drl, drlFiles.declared());
+        drl.links()
+                .withRulesBehind()
+                .forEach(whole -> rules.computeIfPresent(
+                        whole.ref().name(), (name, own) -> own.ref().equals(whole.ref()) ? whole : own));
         // a built-in copy of a file concludes facts that the folder has never asked for
-        DeclaredFactCheck.problems(outlines, graph, functions.declared()).stream()
+        drl.factProblems().stream()
                 .filter(problem ->
                         written.containsKey(problem.file()) || !DeclaredFactCheck.isAboutUnmatchedFact(problem))
                 .forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
@@ -119,9 +118,8 @@ public final class RuleFiles {
         routes.addNames(rowNames);
         exceptions.addNames(rowNames);
         reviewProblems.addAll(misspellings());
-        conflicts = new ConflictCheck(enabled().toList(), tables);
+        conflicts = new ConflictCheck(enabled().map(RuleSummary::claims).toList(), tables);
         reviewProblems.addAll(conflicts.problems());
-        input = drlFiles.input(graph, errors);
     }
 
     /** The rules themselves know the types of their alerts, and the built-in metrics. */
@@ -139,8 +137,8 @@ public final class RuleFiles {
         return rowNames;
     }
 
-    private Stream<RuleOutline> enabled() {
-        return outlines.stream().filter(rule -> !RuleAttributes.isDisabled(rule.info()));
+    private Stream<RuleSummary> enabled() {
+        return summaries.stream().filter(RuleSummary::enabled);
     }
 
     private void add(LimitTable table) {
@@ -178,19 +176,19 @@ public final class RuleFiles {
                 .toList();
     }
 
-    /** The parsed DRL. Whoever holds it spares others parsing the same texts. */
+    /** The checked DRL. Whoever holds it spares others parsing the same texts. */
     public DrlFiles drlFiles() {
         return drlFiles;
     }
 
     /** Which rules build on which others. */
-    public FactGraph graph() {
+    public RuleGraph graph() {
         return graph;
     }
 
     /** The fact types that the files declare. */
     public DeclaredTypes declared() {
-        return functions.declared();
+        return drlFiles.declared();
     }
 
     /** The names of the files. */
@@ -199,8 +197,25 @@ public final class RuleFiles {
     }
 
     /** The rules of all DRL files that can be parsed. */
+    List<RuleSummary> summaries() {
+        return summaries;
+    }
+
+    /** The same with their syntax trees, by file and line. Blocks, as it may have to parse all files. */
     List<RuleOutline> outlines() {
-        return outlines;
+        return drlFiles.parsed().outlines();
+    }
+
+    /** The names of the rules and rows that ask for readings which are not fresh; only without errors. */
+    public Set<String> onStaleReadings() {
+        FactGraph none = new FactGraph(List.of());
+        return Stream.concat(
+                        drlFiles.summary().onStaleReadings().stream(),
+                        rules.values().stream()
+                                .filter(rule ->
+                                        RuleFolder.isTable(rule.ref().file()) && StaleReadings.areAskedBy(rule, none))
+                                .map(rule -> rule.ref().name()))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** The rules that can be parsed and the rows of tables, by name. */
@@ -223,7 +238,7 @@ public final class RuleFiles {
     /** The receivers, runbooks, recovery actions, metrics and nodes that rules name. */
     public List<ExternalReference> references() {
         return Stream.of(
-                        enabled().flatMap(RoutedNames::references),
+                        enabled().flatMap(rule -> rule.names().references().stream()),
                         tables.stream().flatMap(table -> table.references().stream()),
                         limits().stream()
                                 .flatMap(group -> group.rows().stream())
@@ -237,7 +252,7 @@ public final class RuleFiles {
     /** The recovery actions that rules need, as far as they are written as text; sorted. */
     public Set<String> recoveryActions() {
         return enabled()
-                .flatMap(rule -> rule.right().actions().stream())
+                .flatMap(rule -> rule.names().actions().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -245,8 +260,7 @@ public final class RuleFiles {
     public Set<String> routedReceivers() {
         return Stream.concat(
                         enabled()
-                                .filter(rule -> !rule.right().receivers().isEmpty())
-                                .flatMap(RoutedNames::references)
+                                .flatMap(rule -> rule.names().references().stream())
                                 .filter(one -> one.kind() == ExternalReference.Kind.ROUTE
                                         && !one.name().isEmpty())
                                 .map(ExternalReference::name),
@@ -256,15 +270,13 @@ public final class RuleFiles {
 
     /** Where rules write the names to which they route and escalate, as far as a site has to have them. */
     public List<ExternalReference> addressees() {
-        return enabled().flatMap(RoutedNames::needed).toList();
+        return enabled().flatMap(rule -> rule.names().addressees().stream()).toList();
     }
 
     /** The rules and rows that go by hours in {@code rules.zone}, each as file and line. */
     public List<String> placesWithHours() {
         return Stream.concat(
-                        enabled()
-                                .filter(rule -> rule.patterns().stream().anyMatch(one -> one.type() == TimeOfDay.class))
-                                .flatMap(RoutedNames::references),
+                        enabled().flatMap(rule -> rule.names().references().stream()),
                         Stream.concat(routes.references().stream(), exceptions.references().stream()))
                 .filter(one -> one.kind() == ExternalReference.Kind.HOUR)
                 .map(one -> one.file() + ":" + one.line())
@@ -274,25 +286,23 @@ public final class RuleFiles {
     /** The types of the alerts that rules and rows raise, as far as they are written as text. */
     public Set<String> alertTypes() {
         return Stream.concat(
-                        outlines.stream().flatMap(rule -> rule.right().alertTypes().stream()),
+                        summaries.stream().flatMap(rule -> rule.names().alertTypes().stream()),
                         limits().stream().map(LimitGroup::alertType))
                 .collect(Collectors.toSet());
     }
 
     /** The types of the facts that rules match. */
     public Set<Class<?>> factTypes() {
-        return outlines.stream()
+        return summaries.stream()
                 .flatMap(rule -> rule.patterns().stream())
-                .map(FactPattern::type)
+                .<Class<?>>map(pattern -> declared().factType(pattern.type()))
                 .collect(Collectors.toSet());
     }
 
     /** The metrics that rules need a {@code Trend} of; {@code *} stands for all. */
     public Set<String> trends() {
-        return outlines.stream()
-                .flatMap(rule -> rule.patterns().stream())
-                .filter(pattern -> pattern.type() == Trend.class)
-                .map(RuleFiles::trendMetric)
+        return summaries.stream()
+                .flatMap(rule -> rule.needs().trends().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -300,11 +310,8 @@ public final class RuleFiles {
     public Map<String, List<WindowNeeds>> windows() {
         Map<String, List<WindowNeeds>> windows = new TreeMap<>();
         enabled()
-                .forEach(rule -> rule.patterns().stream()
-                        .filter(WindowPattern::is)
-                        .forEach(pattern -> windows.computeIfAbsent(
-                                        rule.info().ref().name(), any -> new ArrayList<>())
-                                .add(new WindowPattern(pattern, rule.text()).needs(rule.patterns()))));
+                .filter(rule -> !rule.needs().windows().isEmpty())
+                .forEach(rule -> windows.put(rule.name(), rule.needs().windows()));
         limits().stream()
                 .filter(LimitGroup::windowed)
                 .flatMap(group -> group.rows().stream())
@@ -316,22 +323,9 @@ public final class RuleFiles {
     public Map<String, List<EventSpec>> events() {
         Map<String, List<EventSpec>> events = new TreeMap<>();
         enabled()
-                .forEach(rule -> rule.patterns().stream()
-                        .filter(EventPattern::is)
-                        .forEach(pattern -> events.computeIfAbsent(
-                                        rule.info().ref().name(), any -> new ArrayList<>())
-                                .add(new EventPattern(pattern, rule.text()).spec())));
+                .filter(rule -> !rule.needs().events().isEmpty())
+                .forEach(rule -> events.put(rule.name(), rule.needs().events()));
         return events;
-    }
-
-    private static String trendMetric(FactPattern trend) {
-        return trend.constraints().stream()
-                .filter(constraint -> !constraint.alternatives())
-                .flatMap(constraint -> constraint.comparisons().stream())
-                .filter(one -> one.field().equals("metric") && one.operator().equals("==") && one.literal() != null)
-                .map(Comparison::literal)
-                .findFirst()
-                .orElse("*");
     }
 
     /** The rows of all limit tables, as facts for the rules that evaluate them. */
@@ -346,11 +340,9 @@ public final class RuleFiles {
 
     /** The names of the files that only serve others, with functions, declarations and rules that conclude facts. They need no scenario. */
     public Set<String> functionFiles() {
-        return drlFiles.byName().values().stream()
-                .filter(file -> file.rules().size() == file.text().rules().size()
-                        && file.rules().stream().allMatch(RuleOutline::concludesOnlyFacts))
-                .filter(file -> !file.rules().isEmpty() || drlFiles.hasDefinitions(file.name()))
-                .map(RuleFile::name)
+        return drlFiles.summary().files().entrySet().stream()
+                .filter(file -> file.getValue().onlyServesOthers())
+                .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
@@ -376,7 +368,8 @@ public final class RuleFiles {
 
     /** The DRL to compile, by file name: the rules and functions without an error, see {@link CompilerInput}. */
     public Map<String, String> compilable() {
-        Map<String, String> texts = input.all();
+        Map<String, String> texts =
+                errors.isEmpty() ? new TreeMap<>(drlFiles.summary().compilable()) : input().all();
         if (!limits().isEmpty()) {
             texts.put(LimitDrl.FILE, LimitDrl.rules(limits()));
         }
@@ -386,31 +379,43 @@ public final class RuleFiles {
         return texts;
     }
 
+    private synchronized CompilerInput input() {
+        if (input == null) {
+            input = drlFiles.parsed().input(errors);
+        }
+        return input;
+    }
+
+    /** Whether a DRL file has a rule. */
+    public boolean hasRuleInDrl() {
+        return !summaries.isEmpty();
+    }
+
     /** The DRL of only some of the {@link #compilableRules} and {@link #compilableFunctions}, with all that they need. */
     public Map<String, String> compilable(List<RuleInfo> parts) {
-        return input.only(parts.stream().map(RuleInfo::ref).collect(Collectors.toSet()));
+        return input().only(parts.stream().map(RuleInfo::ref).collect(Collectors.toSet()));
     }
 
     /** The rules in {@link #compilable()} that stand in a file. */
     public List<RuleInfo> compilableRules() {
-        return input.rules().stream().map(RuleOutline::info).toList();
+        return input().rules().stream().map(RuleOutline::info).toList();
     }
 
     /** The functions in {@link #compilable()}, each with its own text only. */
     public List<RuleInfo> compilableFunctions() {
-        return input.functions().stream().map(RuleFunction::info).toList();
+        return input().functions().stream().map(RuleFunction::info).toList();
     }
 
     /** The names of the functions that a rule or function calls, directly or through others. */
     public List<String> functionsUsedBy(RuleInfo part) {
         DrlText text = new DrlText("", part.text());
-        return functions.usedBy(text, 0, part.text().length()).stream()
+        return drlFiles.parsed().functions().usedBy(text, 0, part.text().length()).stream()
                 .map(RuleFunction::name)
                 .toList();
     }
 
     /** The names of the helpers and functions, sorted. */
     public Set<String> callable() {
-        return functions.withHelpers();
+        return drlFiles.parsed().functions().withHelpers();
     }
 }

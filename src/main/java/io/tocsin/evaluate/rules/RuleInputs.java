@@ -3,7 +3,6 @@ package io.tocsin.evaluate.rules;
 import io.tocsin.evaluate.parse.ConstraintTree;
 import io.tocsin.evaluate.parse.EventPattern;
 import io.tocsin.evaluate.parse.EventSpec;
-import io.tocsin.evaluate.parse.FactGraph;
 import io.tocsin.evaluate.parse.FactPattern;
 import io.tocsin.evaluate.parse.FactPattern.Role;
 import io.tocsin.evaluate.parse.RuleOutline;
@@ -16,7 +15,6 @@ import io.tocsin.evaluate.tables.LimitDirection;
 import io.tocsin.evaluate.tables.LimitRow;
 import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.ClusterHealth;
-import io.tocsin.model.DeclaredFact;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
@@ -28,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -81,8 +80,6 @@ public final class RuleInputs {
     /** One alternative without a condition. */
     private static final List<List<Condition>> ANY = List.of(List.of());
 
-    private static final FactGraph NO_FACTS = new FactGraph(List.of());
-
     /** A selector, and how it is written. */
     private record Condition(String text, InputSelector selector) {}
 
@@ -104,9 +101,9 @@ public final class RuleInputs {
     /** The inputs of the rules of some names, and of all rows. */
     public static Map<String, List<RuleInput>> of(RuleFiles files, Predicate<String> wanted) {
         Map<String, List<RuleInput>> inputs = new HashMap<>();
-        files.outlines().stream()
+        files.summaries().stream()
                 .filter(rule -> wanted.test(rule.info().ref().name()))
-                .forEach(rule -> inputs.put(rule.info().ref().name(), of(rule, files.graph())));
+                .forEach(rule -> inputs.put(rule.info().ref().name(), of(rule, files.graph()::leadingTo)));
         files.limits().stream()
                 .flatMap(group -> group.rows().stream())
                 .forEach(row -> inputs.put(row.rule().name(), List.of(of(row))));
@@ -134,17 +131,16 @@ public final class RuleInputs {
     }
 
     /** The series that may lead to a declared fact, as the alternatives of the pattern that matches it. */
-    private static Stream<RuleInput> behind(FactPattern fact, int position, FactGraph graph) {
+    private static Stream<RuleInput> behind(PatternSummary fact, List<RuleSummary> leadingToIt) {
         List<List<RuleInput>> byRule = new ArrayList<>();
         boolean needsSeries = true;
-        for (RuleOutline rule : graph.leadingTo(List.of(fact.name()))) {
-            List<RuleInput> own = of(rule, NO_FACTS);
+        for (RuleSummary rule : leadingToIt) {
+            List<RuleInput> own = of(rule, any -> List.of());
             byRule.add(own);
             needsSeries &= own.stream().anyMatch(input -> input.pattern() >= 0)
-                    || rule.patterns().stream()
-                            .anyMatch(one -> one.role() == Role.EACH && DeclaredFact.isDeclared(one.type()));
+                    || rule.patterns().stream().anyMatch(one -> one.role() == Role.EACH && one.declared());
         }
-        int place = needsSeries ? position : -1;
+        int place = needsSeries ? fact.position() : -1;
         return byRule.stream()
                 .flatMap(List::stream)
                 .map(input -> new RuleInput(
@@ -157,19 +153,24 @@ public final class RuleInputs {
                         input.summed()));
     }
 
-    private static List<RuleInput> of(RuleOutline rule, FactGraph graph) {
+    private static List<RuleInput> of(RuleSummary rule, Function<String, List<RuleSummary>> leadingTo) {
         Map<String, RuleInput> distinct = new LinkedHashMap<>();
-        boolean plain = !GROUP.matcher(rule.text().code())
-                .region(rule.when(), rule.then())
-                .find();
-        for (int i = 0; i < rule.patterns().size(); i++) {
-            FactPattern pattern = rule.patterns().get(i);
-            boolean needed = pattern.role() == Role.EACH || pattern.role() == Role.EXISTS && plain;
-            int position = needed ? i : -1;
-            Stream.concat(of(rule, pattern, position), behind(pattern, position, graph))
+        for (PatternSummary pattern : rule.patterns()) {
+            Stream.concat(pattern.inputs(), behind(pattern, leadingTo.apply(pattern.type())))
                     .forEach(input -> distinct.merge(input.text(), input, RuleInput::and));
         }
         return List.copyOf(distinct.values());
+    }
+
+    /** The {@link RuleInput#pattern} of the pattern with an index. */
+    static int position(RuleOutline rule, int index) {
+        Role role = rule.patterns().get(index).role();
+        boolean needed = role == Role.EACH
+                || role == Role.EXISTS
+                        && !GROUP.matcher(rule.text().code())
+                                .region(rule.when(), rule.then())
+                                .find();
+        return needed ? index : -1;
     }
 
     /** The alternatives of one pattern, with the {@code position} as their {@link RuleInput#pattern}. */

@@ -5,8 +5,9 @@
  * <h2>Where things are</h2>
  *
  * <ul>
- *   <li>{@link RuleFiles} reads a folder, and {@link DrlFiles} runs the checks on its DRL. {@link CompilerInput} makes
- *       the text that the compiler gets.
+ *   <li>{@link RuleFiles} reads a folder, and {@link DrlFiles} its DRL. That is parsed ({@link ParsedDrl}) and checked
+ *       ({@link FileSummary}, {@link DrlSummary}) unless the jar or the cache has the result. {@link CompilerInput} makes the text
+ *       that the compiler gets.
  *   <li>{@link RuleInputs} reads from a rule which readings it needs, and {@link ReadMetrics} which metrics any rule
  *       reads.
  *   <li>{@link ExceptionAdvice} writes rows for {@code tune}.

@@ -33,19 +33,35 @@ public record RaisedAlert(
         boolean keepsOpen,
         boolean change) {
 
-    /** One for each finding of a rule whose type is written as text, or ends in one. The latter has a pattern as its type. */
-    public static List<RaisedAlert> of(RuleOutline rule, LimitMarks marks) {
+    /**
+     * The same for a rule in DRL, as plain values.
+     *
+     * @param type a pattern if the type only ends in a text
+     */
+    public record OfRule(
+            String type,
+            Severity severity,
+            Double limit,
+            LimitType side,
+            Duration hold,
+            boolean keepsOpen,
+            boolean change) {
+        /** As the alert of its rule. */
+        public RaisedAlert by(RuleRef rule) {
+            ExceptionSelector selector =
+                    new ExceptionSelector(new NodePattern(type), severity, ExceptionSelector.ANY, LimitLabels.ANY);
+            return new RaisedAlert(rule, selector, limit, null, side, hold, keepsOpen, change);
+        }
+    }
+
+    /** One for each finding of a rule whose type is written as text, or ends in one. */
+    public static List<OfRule> of(RuleOutline rule, LimitMarks marks) {
         return rule.right().findings().stream()
                 .flatMap(finding -> finding.alertTypePatterns().stream()
-                        .map(type -> new RaisedAlert(
-                                rule.info().ref(),
-                                new ExceptionSelector(
-                                        new NodePattern(type),
-                                        finding.severity(),
-                                        ExceptionSelector.ANY,
-                                        LimitLabels.ANY),
+                        .map(type -> new OfRule(
+                                type,
+                                finding.severity(),
                                 marks.limitOf(rule),
-                                null,
                                 side(finding),
                                 hold(finding),
                                 ShownLimit.keepsAnAlertOpen(rule),

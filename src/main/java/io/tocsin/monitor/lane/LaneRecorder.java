@@ -176,7 +176,7 @@ final class LaneRecorder {
             // a replay leaves out the rules that build on a failed one by itself
             session.quarantined().stream()
                     .filter(rule -> monitor.counters().faults().containsKey(rule)
-                            || session.rules().graph().behind(rule).isEmpty())
+                            || session.rules().graph().namesBehind(rule).isEmpty())
                     .forEach(rule ->
                             quarantined.put(rule, monitor.counters().faults().getOrDefault(rule, "it failed")));
             ResumePoint resume =

@@ -1,8 +1,8 @@
 package io.tocsin.monitor.query;
 
+import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.exceptions.MarkedLimits;
-import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.why.Explanation;
 import io.tocsin.evaluate.why.MatchTrace;
 import io.tocsin.evaluate.why.TraceStep;
@@ -60,12 +60,12 @@ final class WhyNotChain {
     }
 
     private void follow(String fact, WhyNotRequest request, String node) {
-        for (RuleOutline rule : rules.graph().concluding(fact)) {
-            String name = rule.info().ref().name();
+        for (RuleInfo rule : rules.graph().concluding(fact)) {
+            String name = rule.ref().name();
             if (explained.add(name) && behind.size() < MAX_RULES) {
                 JsonObject answer = new JsonObject().put("fact", fact);
                 behind.add(answer);
-                answer.mergeIn(explain(request.about(rule.info(), node), rules.whyNot(name)));
+                answer.mergeIn(explain(request.about(rule, node), rules.whyNot(name)));
             }
         }
     }

@@ -59,7 +59,7 @@ record WhyNotRequest(
         String name = rule.ref().name();
         boolean quarantined = monitor.session().quarantined().contains(name);
         List<Class<?>> types = new ArrayList<>(whyNot.factTypes());
-        rules.graph().behind(name).forEach(other -> other.patterns().forEach(pattern -> types.add(pattern.type())));
+        types.addAll(rules.graph().typesBehind(name));
         List<Object> facts = monitor.session().lookup().facts(types, MAX_FACTS);
         List<String> nodes = monitor.session().nodesWithReadings();
         return new WhyNotRequest(

@@ -80,9 +80,7 @@ public final class WhyNotService {
 
     private static boolean hasTotals(String rule, WhyNot whyNot, RuleSet rules) {
         return whyNot.factTypes().contains(Total.class)
-                || rules.graph().behind(rule).stream()
-                        .flatMap(other -> other.patterns().stream())
-                        .anyMatch(pattern -> pattern.type() == Total.class);
+                || rules.graph().typesBehind(rule).contains(Total.class);
     }
 
     private static RuleInfo find(String name, RuleSet rules) {

@@ -7,6 +7,7 @@ import io.tocsin.Slow;
 import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
+import io.tocsin.evaluate.cache.CacheFolder;
 import io.tocsin.evaluate.engine.RuleCompiler.Result;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
@@ -194,7 +195,7 @@ class IncrementalCompilationTest {
     void generatedEditsEqualAWholeCompilation(@TempDir Path cache) {
         Random random = new Random(Long.getLong("tocsin.edits.seed", 1));
         int edits = Integer.getInteger("tocsin.edits", 40);
-        ModuleFolder stored = new ModuleFolder(cache, cache, "build");
+        ModuleFolder stored = new ModuleFolder(new CacheFolder(cache, cache, "build"));
         writeFiles();
         int merged = 0;
         for (int i = 0; i < edits; i++) {

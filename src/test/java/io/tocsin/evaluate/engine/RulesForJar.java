@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.engine;
 
+import io.tocsin.evaluate.cache.BuildId;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ public final class RulesForJar {
                 new RuleFiles(RuleFolder.read(rules, false).withoutDrafts().texts());
         Map<String, String> texts = files.compilable();
         if (!texts.isEmpty() && !ShippedRuleModule.contains(texts)) {
-            CompiledRuleCache.compile(texts, cache, CompiledRuleCache.build(jar));
+            CompiledRuleCache.compile(texts, cache, BuildId.of(jar));
         }
     }
 }

@@ -41,8 +41,8 @@ class DrlFilesTest {
 
         RuleFiles after = new RuleFiles(texts);
 
-        assertThat(after.drlFiles().byName().get("kept/inbox.drl"))
-                .isSameAs(before.drlFiles().byName().get("kept/inbox.drl"));
+        assertThat(after.drlFiles().parsed().byName().get("kept/inbox.drl"))
+                .isSameAs(before.drlFiles().parsed().byName().get("kept/inbox.drl"));
         assertThat(after.errors()).isNotEmpty().isEqualTo(before.errors());
         assertThat(after.compilable().get("kept/inbox.drl")).contains("value > 60.0");
         assertThat(after.compilable().get("kept/outbox.drl")).contains("value > 60.0 + 1");
@@ -75,8 +75,8 @@ class DrlFilesTest {
         texts.put("used/hot.drl", "declare Hot host : String end");
         RuleFiles after = new RuleFiles(texts);
 
-        assertThat(after.drlFiles().byName().get("used/outbox.drl"))
-                .isSameAs(before.drlFiles().byName().get("used/outbox.drl"));
+        assertThat(after.drlFiles().parsed().byName().get("used/outbox.drl"))
+                .isSameAs(before.drlFiles().parsed().byName().get("used/outbox.drl"));
         assertThat(after.rules().get("spool is long").text()).contains("return 70;");
         assertThat(after.compilable()).containsKey("used/spool.drl");
         assertThat(before.errors().toString()).doesNotContain("fan.drl");

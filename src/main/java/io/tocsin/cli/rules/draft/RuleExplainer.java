@@ -4,7 +4,6 @@ import io.tocsin.collect.metrics.DroppedMetrics;
 import io.tocsin.display.RuleInfo;
 import io.tocsin.evaluate.parse.FactGraph;
 import io.tocsin.evaluate.parse.RuleFolder;
-import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.rules.RuleInput;
 import io.tocsin.evaluate.tables.LimitGroup;
@@ -203,7 +202,7 @@ final class RuleExplainer {
         return monitors.stream()
                 .flatMap(monitor -> facts(monitor, List.of(DeclaredFact.class)).stream())
                 .filter(fact -> rules.all().graph().concluding(fact.getClass().getSimpleName()).stream()
-                        .anyMatch(one -> one.info().ref().name().equals(rule)))
+                        .anyMatch(one -> one.ref().name().equals(rule)))
                 .toList();
     }
 
@@ -281,7 +280,6 @@ final class RuleExplainer {
                     + element.text().replaceFirst("^exists ", "") + " and a reading in its period");
         }
         return rules.all().graph().concluding(element.type().getSimpleName()).stream()
-                .map(RuleOutline::info)
                 .filter(behind ->
                         rules.shown().stream().noneMatch(shown -> shown.ref().equals(behind.ref())))
                 .limit(3)
