@@ -138,8 +138,10 @@ public final class RuleSet implements AutoCloseable {
 
     private RunningRules runningRules;
 
-    /** The texts of the rules that route or escalate; null until asked for. */
+    /** The texts of the rules that route or escalate; null until asked for, as is the next. */
     private volatile List<String> routingTexts;
+
+    private volatile Set<String> stepNames;
 
     private record StandIns(RuleSet source, MixedNetworks networks) {}
 
@@ -490,6 +492,11 @@ public final class RuleSet implements AutoCloseable {
                 .min(Comparator.naturalOrder());
     }
 
+    /** The rows of all limit tables. */
+    public List<LimitGroup> limits() {
+        return limits;
+    }
+
     /** A row of a limit table with those that differ from it only in their series and numbers; null for another rule. */
     public LimitGroup limitGroup(String row) {
         return groups.get(row);
@@ -546,6 +553,7 @@ public final class RuleSet implements AutoCloseable {
     public Set<String> receiversOfRules(boolean withFallbacks) {
         return rules.values().stream()
                 .filter(rule -> !isRow(rule) && !disabled.contains(rule.ref().name()))
+                .filter(rule -> rule.text().contains("Route"))
                 .filter(rule -> withFallbacks || !marks(rule.ref().name()).fallback())
                 .flatMap(rule -> RightSide.of(rule.text()).receivers().stream()
                         .flatMap(name -> OlderRules.routedBy(marks(rule.ref().name()), name).stream()))
@@ -554,10 +562,13 @@ public final class RuleSet implements AutoCloseable {
 
     /** The names that are written in the steps which enabled rules add. */
     public Set<String> stepNames() {
-        return routingRules()
-                .filter(rule -> !RuleAttributes.isDisabled(rule))
-                .flatMap(rule -> RightSide.of(rule.text()).stepNames().stream())
-                .collect(Collectors.toSet());
+        if (stepNames == null) {
+            stepNames = routingRules()
+                    .filter(rule -> !RuleAttributes.isDisabled(rule))
+                    .flatMap(rule -> RightSide.of(rule.text()).stepNames().stream())
+                    .collect(Collectors.toUnmodifiableSet());
+        }
+        return stepNames;
     }
 
     /** Where enabled rules in DRL write the names to which they route and escalate, as far as a site has to have them. */

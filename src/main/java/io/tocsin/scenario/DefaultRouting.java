@@ -52,6 +52,14 @@ final class DefaultRouting {
         return byScenario.computeIfAbsent(testsRouting ? scenario : OTHER_TOPIC, this::withStandIns);
     }
 
+    /** Whether any scenario can get other rules than the site's. */
+    boolean isEdited() {
+        return defaultFiles().anyMatch(file -> !ShippedRules.isUnedited(site, file))
+                || site.rules().stream()
+                        .anyMatch(rule ->
+                                !ShippedRules.isUnedited(site, rule.ref().file()) && isReplaceable(rule));
+    }
+
     private Optional<RuleSet> withStandIns(String scenario) {
         if (files().allMatch(file -> isTestedBy(file, scenario) || ShippedRules.isUnedited(site, file))) {
             return Optional.empty();

@@ -25,6 +25,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -91,6 +92,16 @@ public final class ScenarioRunner {
                 : rules.receiversOfRules(false).contains(DefaultRoute.ROTA);
     }
 
+    /** What the results depend on. */
+    ScenarioBasis basis() {
+        return new ScenarioBasis(rules, receiversOfRules + " " + routesToRota);
+    }
+
+    /** Whether a default scenario that fails is run again with the site's tables, as the site has edited the routing in DRL. */
+    boolean mayUseSiteTables() {
+        return defaultRouting.isEdited();
+    }
+
     /** Opens an empty session, which takes long the first time, so that the times of cases leave it out. */
     public void warmUp() {
         Map<String, Topology> any = Map.of("-", new Topology("-", List.of("-"), 1));
@@ -117,20 +128,25 @@ public final class ScenarioRunner {
      * @param file the name of the scenario file, for the result
      */
     public CaseResult run(String file, Scenario.Case one) {
-        return run(file, one, () -> false);
+        return run(file, one, () -> false, metrics -> {});
     }
 
     /**
      * The same for a case that something more urgent may end, as a long one takes a second or more.
      *
      * @param giveWay asked before each action, on the thread of the case
+     * @param passedOnBasis gets the metrics of its readings if it has passed, and depends on no more than the {@link #basis}
      * @return null if the case has given way
      */
-    CaseResult run(String file, Scenario.Case one, BooleanSupplier giveWay) {
+    CaseResult run(String file, Scenario.Case one, BooleanSupplier giveWay, Consumer<Set<String>> passedOnBasis) {
         Optional<String> shipped = ShippedRules.scenarioAt(file);
         Function<RuleSet, Played> play = under -> play(under, file, one, giveWay);
         try {
             Played own = play.apply(shipped.isPresent() ? withoutSiteTables : rules);
+            // the site's mappings are files of the configuration
+            if (own.result.passed() && (shipped.isPresent() || !one.hasTargets())) {
+                passedOnBasis.accept(own.metrics);
+            }
             if (own.result.passed() || own.hasFailedRule()) {
                 return own.result;
             }
@@ -150,7 +166,7 @@ public final class ScenarioRunner {
     }
 
     /** @param observed null if a rule did not return, or the mappings are invalid */
-    private record Played(CaseResult result, ObservedChanges observed) {
+    private record Played(CaseResult result, ObservedChanges observed, Set<String> metrics) {
         boolean hasFailedRule() {
             return result.mismatches().stream().anyMatch(one -> one.list().equals("rule"));
         }
@@ -232,7 +248,7 @@ public final class ScenarioRunner {
                     Map.of(),
                     one.length(),
                     Duration.ofNanos(System.nanoTime() - began));
-            return new Played(result, null);
+            return new Played(result, null, Set.of());
         }
     }
 
@@ -260,6 +276,7 @@ public final class ScenarioRunner {
         ObservedChanges observed = new ObservedChanges(one.start().at(), added::isAdded);
         List<ExpectationMismatch> mismatches = new ArrayList<>();
         Map<String, Long> fired;
+        Set<String> metrics;
         try (ScenarioSimulator simulator = new ScenarioSimulator(
                 under,
                 one.start(),
@@ -294,6 +311,7 @@ public final class ScenarioRunner {
                     .forEach((rule, reason) -> mismatches.add(ExpectationMismatch.failed(
                             one.length(), one.line(), "rule", index.title(rule) + " failed: " + Text.clean(reason))));
             fired = simulator.fired();
+            metrics = simulator.metrics();
         }
         CaseResult result = new CaseResult(
                 file,
@@ -304,7 +322,7 @@ public final class ScenarioRunner {
                 fired,
                 one.length(),
                 Duration.ofNanos(System.nanoTime() - began));
-        return new Played(result, observed);
+        return new Played(result, observed, metrics);
     }
 
     /** Receivers exist that people of the case have; what rules route to a rota goes there only. */

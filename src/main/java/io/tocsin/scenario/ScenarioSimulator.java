@@ -25,6 +25,7 @@ import io.tocsin.tracking.RecoveryLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,7 @@ final class ScenarioSimulator implements AutoCloseable {
     private final List<Silence> silences = new ArrayList<>();
     private final List<RotaOverride> takeovers = new ArrayList<>();
     private final List<Absence> absences = new ArrayList<>();
+    private final Set<String> metrics = new HashSet<>();
     private SimulatedScraper scraper = new SimulatedScraper();
     private final Scenario.Start start;
     private Instant now;
@@ -171,6 +173,9 @@ final class ScenarioSimulator implements AutoCloseable {
     private void put(List<Telemetry> all) {
         Map<String, List<Telemetry>> byCluster = new LinkedHashMap<>();
         for (Telemetry telemetry : all) {
+            if (telemetry instanceof Reading reading && reading.metric() != null) {
+                metrics.add(reading.metric());
+            }
             byCluster
                     .computeIfAbsent(telemetry.cluster(), name -> new ArrayList<>())
                     .add(telemetry);
@@ -180,6 +185,11 @@ final class ScenarioSimulator implements AutoCloseable {
             cluster.monitor().put(batch, now);
             commit(cluster);
         });
+    }
+
+    /** The metrics of all readings so far. */
+    Set<String> metrics() {
+        return metrics;
     }
 
     /** Silences alerts from now on, also those of clusters that report later. */

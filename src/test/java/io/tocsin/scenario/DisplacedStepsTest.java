@@ -82,7 +82,8 @@ class DisplacedStepsTest {
         assertThat(lines(RuleCheck.check(folder, false).problems().stream())).isEqualTo(expected);
         try (RuleSet rules = RuleSet.load(folder)) {
             Duration limit = Duration.ofMinutes(5);
-            List<RuleProblem> played = new ReloadScenarios(limit, new CaseThreads(limit), Set.of(), Conversion::shipped)
+            List<RuleProblem> played = new ReloadScenarios(
+                            limit, new CaseThreads(limit), Set.of(), Conversion::shipped, new PassedScenarios())
                     .run(rules, folder, files -> files, () -> false)
                     .problems();
             assertThat(lines(Stream.concat(played.stream(), rules.reviewProblems().stream())))

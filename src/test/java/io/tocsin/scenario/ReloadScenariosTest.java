@@ -73,7 +73,7 @@ class ReloadScenariosTest {
 
     private ReloadScenarios.Result run(Duration most, CaseThreads threads) throws Exception {
         try (RuleSet set = RuleSet.load(rules)) {
-            return new ReloadScenarios(most, threads, Set.of(), Conversion::shipped)
+            return new ReloadScenarios(most, threads, Set.of(), Conversion::shipped, new PassedScenarios())
                     .run(set, rules, UnaryOperator.identity(), () -> false);
         }
     }
@@ -170,7 +170,7 @@ class ReloadScenariosTest {
         BooleanSupplier afterOneAction = () -> actions.addAndGet(Thread.currentThread() == caller ? 0 : 1) > 1;
         try (RuleSet set = RuleSet.load(rules)) {
             ReloadScenarios.Result result = new ReloadScenarios(
-                            Duration.ofMinutes(1), threads, Set.of(), Conversion::shipped)
+                            Duration.ofMinutes(1), threads, Set.of(), Conversion::shipped, new PassedScenarios())
                     .run(set, rules, UnaryOperator.identity(), afterOneAction);
             assertThat(actions).hasValue(2);
             assertThat(result.cases()).isEmpty();
@@ -184,7 +184,7 @@ class ReloadScenariosTest {
         write("zeal.scenario.yaml", SCENARIO);
         try (RuleSet set = RuleSet.load(rules)) {
             ReloadScenarios.Result result = new ReloadScenarios(
-                            Duration.ofMinutes(1), threads, Set.of(), Conversion::shipped)
+                            Duration.ofMinutes(1), threads, Set.of(), Conversion::shipped, new PassedScenarios())
                     .run(
                             set,
                             rules,

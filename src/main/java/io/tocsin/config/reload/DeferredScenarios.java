@@ -8,8 +8,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * The scenarios of an edit that changes only numbers. They cannot refuse it, so they run when it is in force, and name the cases
- * that still expect the old numbers.
+ * The scenarios that cannot refuse an edit, as it changes only numbers, or tables that they do not use. They run when it is in force,
+ * and name the cases that still expect the old numbers.
  *
  * @param order puts the scenarios of changed files first
  */

@@ -133,7 +133,10 @@ final class ReloadLog {
 
     private static String scenarios(RuleSetCheck.Result result) {
         if (result.deferred() != null) {
-            return "run next, as they cannot refuse a changed number";
+            return result.caseCount() == 0
+                    ? "run next, as they cannot refuse this edit"
+                    : Text.counted(result.caseCount(), "case")
+                            + " ran; the default ones run next, as they cannot refuse this edit";
         }
         long passed = result.cases().stream().filter(RuleSetCheck.Case::passed).count();
         long failed = result.caseCount() - passed;

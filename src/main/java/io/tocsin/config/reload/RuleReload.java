@@ -22,6 +22,7 @@ import io.tocsin.platform.files.FileErrors;
 import io.tocsin.platform.log.LogFamily;
 import io.tocsin.platform.settings.ShippedFiles;
 import io.tocsin.scenario.CaseThreads;
+import io.tocsin.scenario.PassedScenarios;
 import io.tocsin.scenario.ReloadScenarios;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
@@ -64,6 +65,7 @@ public final class RuleReload implements AutoCloseable {
     private final Clock clock;
     private final FileWatcher folder;
     private final CaseThreads threads;
+    private final PassedScenarios passed = new PassedScenarios();
 
     private final FolderOrigin origin;
     private ActiveRuleSet activeRules;
@@ -356,7 +358,7 @@ public final class RuleReload implements AutoCloseable {
     private RuleSetCheck.Result runScenarios(
             RuleSet rules, Path folder, UnaryOperator<List<String>> files, BooleanSupplier giveWay) {
         ReloadScenarios.Result result = new ReloadScenarios(
-                        SCENARIO_LIMIT, threads, missingReceivers.get(), SiteConversion.of(settings))
+                        SCENARIO_LIMIT, threads, missingReceivers.get(), SiteConversion.of(settings), passed)
                 .run(rules, folder, files, giveWay);
         return new RuleSetCheck.Result(
                 result.problems(),

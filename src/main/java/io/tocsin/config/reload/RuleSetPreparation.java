@@ -4,6 +4,7 @@ import io.tocsin.config.share.RuleTree;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.RuleProblems;
+import io.tocsin.scenario.ReloadScenarios;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -115,7 +117,7 @@ record RuleSetPreparation(
             List<RuleProblem> problems = new ArrayList<>(guards.judge(before, rules, force));
             if (!force) {
                 ThresholdOnlyChange change = new ThresholdOnlyChange(before, rules);
-                scenarios = runOrDefer(rules, change, changedStems(before, rules));
+                scenarios = runOrDefer(before, rules, change);
                 problems.addAll(change.classify(scenarios, files -> checkInForce(before, files)));
             }
             problems.addAll(newReviewProblems(before, rules, force));
@@ -129,13 +131,28 @@ record RuleSetPreparation(
         }
     }
 
-    /** A check without any scenario still finds a folder that cannot be listed, and rule files that have no scenario. */
-    private RuleSetCheck.Result runOrDefer(RuleSet rules, ThresholdOnlyChange change, Set<String> changedStems) {
+    /**
+     * Runs the scenarios that can refuse an edit, and defers the others. A check without any scenario still finds a folder that cannot
+     * be listed, and rule files that have no scenario.
+     */
+    private RuleSetCheck.Result runOrDefer(RuleSet before, RuleSet rules, ThresholdOnlyChange change) {
+        Set<String> changedStems = changedStems(before, rules);
         UnaryOperator<List<String>> order = files -> changedFirst(files, changedStems);
-        return change.changesOnlyNumbers()
-                ? check.run(rules, folder, files -> List.of(), () -> false)
-                        .followedBy(new DeferredScenarios(check, change, order))
-                : check.run(rules, folder, order, () -> false);
+        Predicate<String> canRefuse;
+        if (change.changesOnlyNumbers()) {
+            canRefuse = file -> false;
+        } else if (ReloadScenarios.sparesDefaults(before, rules)) {
+            canRefuse = file -> changedStems.contains(ThresholdOnlyChange.stem(file))
+                    || !ReloadScenarios.isDefault(folder.resolve(file));
+        } else {
+            return check.run(rules, folder, order, () -> false);
+        }
+        return check.run(
+                        rules,
+                        folder,
+                        files -> order.apply(files.stream().filter(canRefuse).toList()),
+                        () -> false)
+                .followedBy(new DeferredScenarios(check, change, order));
     }
 
     private RuleSetCheck.Result checkInForce(RuleSet inForce, Set<String> selected) {

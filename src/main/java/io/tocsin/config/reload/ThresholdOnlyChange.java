@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 final class ThresholdOnlyChange {
     private static final String SCENARIO = ".scenario.yaml";
 
-    /** By stem, the rules without their numbers. */
+    /** By stem, the rules without their numbers. This and the next three leave out the stems whose rules are the same. */
     private final Map<String, List<String>> shapesBefore;
 
     private final Map<String, List<String>> shapes;
@@ -56,15 +56,22 @@ final class ThresholdOnlyChange {
                 .filter(RuleAttributes::isDisabled)
                 .map(rule -> stem(rule.ref().file()))
                 .collect(Collectors.toSet());
+        Map<String, List<RuleInfo>> former = byStem(before);
+        Map<String, List<RuleInfo>> next = byStem(after);
+        List<String> same = former.keySet().stream()
+                .filter(stem -> former.get(stem).equals(next.get(stem)))
+                .toList();
+        same.forEach(former::remove);
+        same.forEach(next::remove);
         Function<RuleInfo, String> shape = oncePerRule(RuleShape::of);
         Function<RuleInfo, String> numbers = oncePerRule(ThresholdOnlyChange::withNumbers);
-        shapesBefore = byStem(before, shape);
-        shapes = byStem(after, rule -> shape.apply(rule) + (isEnabledAgain(rule, before) ? " enabled" : ""));
+        shapesBefore = texts(former, shape);
+        shapes = texts(next, rule -> shape.apply(rule) + (isEnabledAgain(rule, before) ? " enabled" : ""));
         Function<RuleInfo, String> ownShape = rule -> shape.apply(rule.withText(FactGraph.ownText(rule.text())));
-        ownShapesBefore = byStem(before, ownShape);
-        ownShapes = byStem(after, rule -> ownShape.apply(rule) + (isEnabledAgain(rule, before) ? " enabled" : ""));
-        Map<String, List<String>> numbersBefore = byStem(before, numbers);
-        changedNumbers = byStem(after, numbers).entrySet().stream()
+        ownShapesBefore = texts(former, ownShape);
+        ownShapes = texts(next, rule -> ownShape.apply(rule) + (isEnabledAgain(rule, before) ? " enabled" : ""));
+        Map<String, List<String>> numbersBefore = texts(former, numbers);
+        changedNumbers = texts(next, numbers).entrySet().stream()
                 .filter(file -> !file.getValue().equals(numbersBefore.get(file.getKey())))
                 .map(Map.Entry::getKey)
                 .filter(this::sameShape)
@@ -90,10 +97,17 @@ final class ThresholdOnlyChange {
         return RuleShape.withNumbers(rule) + (RuleAttributes.isDisabled(rule) ? " disabled" : "");
     }
 
-    private static Map<String, List<String>> byStem(RuleSet rules, Function<RuleInfo, String> text) {
+    private static Map<String, List<RuleInfo>> byStem(RuleSet rules) {
         return rules.rules().stream()
-                .collect(Collectors.groupingBy(
-                        rule -> stem(rule.ref().file()), Collectors.mapping(text, Collectors.toList())));
+                .collect(Collectors.groupingBy(rule -> stem(rule.ref().file()), HashMap::new, Collectors.toList()));
+    }
+
+    private static Map<String, List<String>> texts(
+            Map<String, List<RuleInfo>> byStem, Function<RuleInfo, String> text) {
+        return byStem.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        stem -> stem.getValue().stream().map(text).toList()));
     }
 
     /** The name that a rule file and its scenario share. */

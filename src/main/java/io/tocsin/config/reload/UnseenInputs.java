@@ -45,11 +45,12 @@ final class UnseenInputs {
         this.timers = timers;
     }
 
-    /** Logs and returns the lines about the rules in force that are new or changed; none if only numbers are, or the lanes do not answer. */
+    /** Logs and returns the lines about the rules in force that are new or changed; none if only numbers or routes are, or the lanes do not answer. */
     Future<List<String>> ofEdit(ReloadAttempt reload) {
         RuleSetDifference edit = RuleSetDifference.of(reload.before(), reload.inForce());
         Set<String> edited = new HashSet<>(edit.added());
         edited.addAll(edit.changed());
+        edited.removeIf(name -> reload.inForce().isRouteRow(reload.inForce().written(name)));
         Future<List<String>> lines = edited.isEmpty() || reload.awaitsScenarios()
                 ? Future.succeededFuture(List.of())
                 : find(edited::contains, List.of());

@@ -40,7 +40,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -243,10 +242,16 @@ class ReloadVerticleTest {
         await().until(() -> !hashesAtLanes.isEmpty());
     }
 
+    /** Until a look has ended and planned the next, the only timer is the much later one of {@link UnseenInputs}. */
     private Duration untilNextLook() {
+        Instant latest = clock.instant().plus(ReloadSchedule.LOOK_SELDOM);
         return Duration.between(
                 clock.instant(),
-                Eventually.await().until(clock::next, Optional::isPresent).orElseThrow());
+                Eventually.await()
+                        .until(
+                                clock::next,
+                                next -> next.isPresent() && !next.get().isAfter(latest))
+                        .orElseThrow());
     }
 
     @Test
