@@ -9,10 +9,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
 
-/** Runs three short commands, so that the class data archive written at the end makes all of them fast. */
+/** Runs some short commands, so that the class data archive written at the end makes all of them fast. */
 final class CdsTrainingCommands {
     private static final String ALERTS = """
             {"alerts":[{"id":"a-1","severity":"critical","state":"firing"}],"next_cursor":null}""";
@@ -22,6 +24,10 @@ final class CdsTrainingCommands {
             {"since":"2026-01-05T00:00:00Z","until":"2026-01-12T00:00:00Z","time_zone":"UTC","totals":{},
              "people":[{"name":"ann","by_method":{"push":1}}],"interruptions":[],"noise":[]}""";
 
+    private static final String READINGS = """
+            {"status":"success","data":{"resultType":"matrix","result":[
+             {"metric":{"__name__":"load","instance":"n"},"values":[[1767600000,"5"]]}]}}""";
+
     private CdsTrainingCommands() {}
 
     /** {@code args}: the rules folder. */
@@ -29,9 +35,21 @@ final class CdsTrainingCommands {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
         Terminal silent = new Terminal(nowhere, nowhere, Map.of(), false, false, 80, Clock.systemUTC(), null);
         Cli.run(new String[] {"check", args[0]}, silent, Main.services());
+        tryPattern(args[0], silent);
         run("alerts", ALERTS, silent);
         run("report", REPORT, silent);
         System.exit(0);
+    }
+
+    /** The default rules come checked and compiled, so only this loads the classes of the parser and the compiler. */
+    private static void tryPattern(String rules, Terminal terminal) throws IOException {
+        Path readings = Files.writeString(Files.createTempFile("tocsin-warming-", ".json"), READINGS);
+        try {
+            String[] words = {"try", "Metric(name == \"load\", value > 4)", readings.toString(), "--rules", rules};
+            Cli.run(words, terminal, Main.services());
+        } finally {
+            Files.delete(readings);
+        }
     }
 
     private static void run(String command, String response, Terminal terminal) throws IOException {

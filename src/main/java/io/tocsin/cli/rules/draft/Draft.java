@@ -2,8 +2,11 @@ package io.tocsin.cli.rules.draft;
 
 import io.tocsin.cli.command.ServiceFiles;
 import io.tocsin.cli.output.Exit;
+import io.tocsin.evaluate.parse.DrlText;
 import io.tocsin.evaluate.parse.RuleFolder;
+import io.tocsin.evaluate.parse.RuleFunction;
 import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.RuleSymbols;
 import io.tocsin.model.Text;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,6 +45,10 @@ record Draft(String name, String text, Path file, Path folder, Map<String, Strin
 
     private static final int PATTERN_LINE = 7;
     private static final Pattern BEGINS_PATTERN = Pattern.compile("\\s*+(\\$\\w++\\s*+:)?\\s*+[A-Z]\\w*+\\s*+\\(");
+
+    /** The facts that other rules conclude, or that depend on what they read. */
+    private static final Pattern OF_OTHER_RULES =
+            Pattern.compile("\\b(?:Alert|Recurrence|RecentEvent|ClusterHealth|NamedMetrics)\\s*+\\(");
 
     /** Whether an argument is a pattern, as opposed to the name of a file. */
     static boolean isPattern(String argument) {
@@ -134,6 +141,22 @@ record Draft(String name, String text, Path file, Path folder, Map<String, Strin
 
     boolean isPattern() {
         return file == null;
+    }
+
+    /** Whether it is a pattern that means the same without the files of the site, if it compiles without them. */
+    boolean mayStandAlone() {
+        return isPattern() && !OF_OTHER_RULES.matcher(text).find() && !namesFunctionOfSite();
+    }
+
+    /** A function of the site may take the place of a helper or field, and the pattern would also compile without that function. */
+    private boolean namesFunctionOfSite() {
+        DrlText own = new DrlText(name, text);
+        return site.entrySet().stream()
+                .filter(file ->
+                        !RuleFolder.isTable(file.getKey()) && file.getValue().contains("function"))
+                .flatMap(file -> RuleFunction.in(new DrlText(file.getKey(), file.getValue())).stream())
+                .anyMatch(
+                        function -> RuleSymbols.helpers().contains(function.name()) && text.contains(function.name()));
     }
 
     /** Whether it takes the place of another file. */

@@ -153,7 +153,7 @@ final class TryRunner implements AutoCloseable {
     private void compile(Draft draft) {
         List<RuleSet> sets = new ArrayList<>();
         try {
-            sets.add(RuleSet.of(draft.texts()));
+            sets.add(compileWithSite(draft));
         } catch (RuleProblems errors) {
             throw Exit.failure(Stream.concat(
                             Stream.of("the rules do not compile"),
@@ -172,6 +172,19 @@ final class TryRunner implements AutoCloseable {
         }
         close();
         compiled = sets;
+    }
+
+    /** Most patterns need nothing of the site's rules, which are then not loaded. */
+    private static RuleSet compileWithSite(Draft draft) throws RuleProblems {
+        try {
+            return RuleSet.of(draft.mayStandAlone() ? Map.of(draft.name(), draft.text()) : draft.texts());
+        } catch (RuleProblems problems) {
+            if (!draft.mayStandAlone()) {
+                throw problems;
+            }
+            // it may need a fact that the site declares, or one of its imports
+            return RuleSet.of(draft.texts());
+        }
     }
 
     /** Empty if the site's rules compile only with the draft, which may well be meant to mend them. */

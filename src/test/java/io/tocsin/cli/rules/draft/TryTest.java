@@ -151,6 +151,16 @@ class TryTest {
     }
 
     @Test
+    void patternLoadsTheRulesOfTheSiteOnlyIfItNeedsThem() throws IOException {
+        write("rules/own.drl", "declare Idle node : String end\nfunction double none() { return 0; }");
+        assertThat(answer("Metric(name == \"workers\", value == none())")).contains("1 matches");
+        assertThat(answer("Idle()")).contains("Idle");
+
+        write("rules/broken.drl", "rule \"broken\" when");
+        assertThat(answer("Metric(name == \"workers\", value == 0)")).contains("1 matches");
+    }
+
+    @Test
     void copyReplacesItsFileAndAnActiveFileSaysThatItIsLive() throws IOException {
         Path active = write("rules/mail/queue.drl", Drafts.on(LONG));
         write("rules/jobs/queue.drl", Drafts.on(LONG).replace("queue", "jobs"));
