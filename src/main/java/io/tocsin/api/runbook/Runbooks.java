@@ -9,9 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -81,14 +84,22 @@ public final class Runbooks {
         return sectionOf(file == null ? named : file).flatMap(whole::section).orElse(whole);
     }
 
-    /** Whether a path such as {@code redis.md#redis_down} leads to a readable runbook with that section. */
-    public boolean hasSection(String path) {
+    /**
+     * Tests whether a path such as {@code redis.md#redis_down} leads to a readable runbook with that section. The result reads each file
+     * once, and is for one thread.
+     */
+    public Predicate<String> sections() {
+        Map<String, Predicate<String>> byFile = new HashMap<>();
+        return path -> sectionOf(path)
+                .filter(byFile.computeIfAbsent(fileOf(path), this::sectionsIn))
+                .isPresent();
+    }
+
+    private Predicate<String> sectionsIn(String file) {
         try {
-            return sectionOf(path)
-                    .flatMap(readFile(fileOf(path), null)::section)
-                    .isPresent();
+            return Sections.in(Markdown.parse(readFile(file, null).markdown()));
         } catch (UnavailableException unavailable) {
-            return false;
+            return any -> false;
         }
     }
 

@@ -3,6 +3,9 @@ package io.tocsin.api.runbook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Node;
 import org.commonmark.renderer.text.TextContentRenderer;
@@ -22,16 +25,31 @@ final class Sections {
      * @return empty if no heading has that anchor
      */
     static Optional<String> cut(String markdown, Node document, String anchor) {
+        List<Heading> headings = headings(document);
+        return headings.stream()
+                .filter(heading -> anchor(heading).equals(Markdown.anchor(anchor)))
+                .findFirst()
+                .map(section -> cut(markdown, headings, section));
+    }
+
+    /** Whether a text has a section with an anchor. */
+    static Predicate<String> in(Node document) {
+        Set<String> anchors = headings(document).stream().map(Sections::anchor).collect(Collectors.toSet());
+        return anchor -> anchors.contains(Markdown.anchor(anchor));
+    }
+
+    private static List<Heading> headings(Node document) {
         List<Heading> headings = new ArrayList<>();
         for (Node block = document.getFirstChild(); block != null; block = block.getNext()) {
             if (block instanceof Heading heading) {
                 headings.add(heading);
             }
         }
-        return headings.stream()
-                .filter(heading -> Markdown.anchor(TEXT.render(heading)).equals(Markdown.anchor(anchor)))
-                .findFirst()
-                .map(section -> cut(markdown, headings, section));
+        return headings;
+    }
+
+    private static String anchor(Heading heading) {
+        return Markdown.anchor(TEXT.render(heading));
     }
 
     private static String cut(String markdown, List<Heading> headings, Heading section) {

@@ -3,7 +3,6 @@ package io.tocsin.evaluate.engine;
 import io.tocsin.evaluate.cache.TextDigest;
 import io.tocsin.evaluate.parse.DrlText;
 import io.tocsin.evaluate.parse.RuleFunction;
-import io.tocsin.evaluate.parse.RuleFunctions;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -52,7 +51,9 @@ final class CompilerFiles {
                 define(found.group(1), found.group());
             });
         }
-        functions = new RuleFunctions(files.values()).all();
+        functions = files.values().stream()
+                .flatMap(file -> RuleFunction.in(file).stream())
+                .toList();
         functions.forEach(function -> define(function.name(), function.written()));
         files.forEach((name, file) -> fingerprints.put(name, fingerprint(file)));
     }

@@ -7,6 +7,7 @@ import io.tocsin.evaluate.rules.ShippedSummary;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,9 @@ import java.util.Optional;
 public final class ShippedRuleModule {
     private static final String MODULE = "shipped-rules.kjar";
     private static final String INDEX = "default-rules.index";
+
+    /** Loading its thousands of classes takes a second, so a process that opens and closes rule sets does that once. */
+    private static SoftReference<RuleModule> loaded = new SoftReference<>(null);
 
     private ShippedRuleModule() {}
 
@@ -36,8 +40,14 @@ public final class ShippedRuleModule {
     }
 
     static Optional<Candidate> candidate() {
-        return index().map(index -> new Candidate(
-                index, () -> Optional.ofNullable(resource(MODULE)).map(bytes -> RuleModule.read(index, bytes))));
+        return index().map(index -> new Candidate(index, () -> module(index)));
+    }
+
+    private static synchronized Optional<RuleModule> module(ModuleIndex index) {
+        Optional<RuleModule> module = Optional.ofNullable(loaded.get())
+                .or(() -> Optional.ofNullable(resource(MODULE)).map(bytes -> RuleModule.read(index, bytes)));
+        loaded = new SoftReference<>(module.orElse(null));
+        return module;
     }
 
     private static byte[] resource(String name) {

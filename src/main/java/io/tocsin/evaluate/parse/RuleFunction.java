@@ -2,6 +2,7 @@ package io.tocsin.evaluate.parse;
 
 import io.tocsin.display.RuleInfo;
 import io.tocsin.model.RuleRef;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,6 +21,11 @@ public record RuleFunction(DrlText text, DrlText.Section section, String name, S
             "\\(\\s*+\\)\\s*+\\{\\s*+return\\s*+(\"(?:[^\"\\\\]|\\\\.)*+\"|-?[\\w.+-]++)\\s*+;\\s*+};?");
     private static final Pattern WHOLE = Pattern.compile("-?(?:0|[1-9]\\d{0,17})[lL]?");
     private static final Pattern DECIMAL = Pattern.compile("-?(?:0|[1-9]\\d*)(?:\\.\\d+)?(?:[eE][+-]?\\d+)?[dD]?");
+
+    /** The functions of a file, also those with errors. */
+    public static List<RuleFunction> in(DrlText file) {
+        return file.functions().stream().map(section -> of(file, section)).toList();
+    }
 
     static RuleFunction of(DrlText text, DrlText.Section section) {
         Matcher signature = SIGNATURE.matcher(text.code()).region(section.start(), section.end());

@@ -35,7 +35,7 @@ public final class RuleFunctions {
     /** Collects the functions of these files. One with a reserved name cannot be called. */
     public RuleFunctions(Collection<DrlText> files) {
         declared = new DeclaredTypes(files);
-        files.forEach(file -> file.functions().forEach(section -> all.add(RuleFunction.of(file, section))));
+        files.forEach(file -> all.addAll(RuleFunction.in(file)));
         all.stream()
                 .filter(one -> !one.name().isEmpty() && !RuleSymbols.isReserved(one.name()))
                 .forEach(one -> byName.putIfAbsent(one.name(), one));

@@ -7,6 +7,7 @@ import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.monitor.simulate.CriticalRouting;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.log.LogSettings;
+import io.tocsin.platform.settings.ShippedFiles;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -21,6 +22,9 @@ import java.util.stream.Collectors;
 public final class CriticalAlertCheck {
     /** For compiling the rules and trying the alert; a rule may never return. */
     private static final long PATIENCE_SECONDS = 120;
+
+    /** The default file that makes an alert of the sample. */
+    private static final String OF_SAMPLE = "threshold/external.drl";
 
     private final LoadedConfig loaded;
     private final CriticalRouting.Receivers receivers;
@@ -47,6 +51,10 @@ public final class CriticalAlertCheck {
         if (receivers.reachSomebody(DefaultRoutes.uneditedIn(folder))) {
             return List.of();
         }
+        // and before the first receiver is added
+        if (hasOnlyLogs() && ShippedFiles.isCopy(folder.resolve(OF_SAMPLE), "rules/" + OF_SAMPLE)) {
+            return List.of(onlyTheLog(config));
+        }
         FutureTask<Boolean> trial = new FutureTask<>(() -> reachesOnlyTheLog(folder, now));
         Thread thread = new Thread(trial, "critical-alert-check");
         thread.setDaemon(true);
@@ -71,8 +79,12 @@ public final class CriticalAlertCheck {
         }
     }
 
+    private boolean hasOnlyLogs() {
+        return receivers.logs().containsAll(receivers.recipients().receivers());
+    }
+
     private RuleProblem onlyTheLog(String config) {
-        return receivers.logs().containsAll(receivers.recipients().receivers())
+        return hasOnlyLogs()
                 ? warning(
                         config,
                         "a critical alert would reach only the log",

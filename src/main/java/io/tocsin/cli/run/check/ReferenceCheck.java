@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -89,6 +90,7 @@ public final class ReferenceCheck {
         Map<String, List<ExternalReference>> missing = new LinkedHashMap<>();
         Set<String> receivers = loaded == null ? Set.of() : receivers(loaded);
         Map<String, Boolean> runbooks = new HashMap<>();
+        Predicate<String> sections = Runbooks.beside(folder).sections();
         Set<String> optional = DefaultRoutes.uneditedIn(folder);
         Set<String> defaultEscalations = DefaultRoutes.uneditedEscalationsIn(folder);
         for (ExternalReference reference : references) {
@@ -122,7 +124,7 @@ public final class ReferenceCheck {
                 continue;
             }
             boolean there = reference.kind() == Kind.RUNBOOK
-                    ? runbooks.computeIfAbsent(reference.name(), name -> exists(folder, name))
+                    ? runbooks.computeIfAbsent(reference.name(), name -> exists(folder, name, sections))
                     : loaded == null
                             || reference.name().isEmpty()
                             || (reference.kind() == Kind.RECOVERY
@@ -259,12 +261,12 @@ public final class ReferenceCheck {
         return new RuleProblem(at.file(), at.line(), at.column(), what, hint, true);
     }
 
-    private static boolean exists(Path folder, String runbook) {
+    private static boolean exists(Path folder, String runbook, Predicate<String> sections) {
         if (runbook.contains("://")) {
             return true;
         }
         if (Runbooks.sectionOf(runbook).isPresent()) {
-            return Runbooks.beside(folder).hasSection(runbook);
+            return sections.test(runbook);
         }
         Path project = folder.toAbsolutePath().normalize().getParent();
         return Files.exists(Path.of(runbook)) || project != null && Files.exists(project.resolve(runbook));

@@ -38,7 +38,7 @@ class RuleCheckTest {
 
     @Test
     void shippedRulesAndScenariosHaveNoProblem() {
-        ProductServices.CheckResult checked = RuleCheck.check(SHIPPED, false);
+        ProductServices.CheckResult checked = RuleCheck.check(SHIPPED, false, anyFile -> false);
         assertThat(checked.problems()).isEmpty();
         assertThat(checked.files()).isGreaterThan(27);
         assertThat(checked.references())
@@ -47,6 +47,16 @@ class RuleCheckTest {
                         ExternalReference.Kind.ROUTE,
                         ExternalReference.Kind.ESCALATION,
                         ExternalReference.Kind.RUNBOOK);
+    }
+
+    @Test
+    void defaultScenarioIsCheckedOnceItIsEdited() throws IOException {
+        String shipped = Files.readString(SHIPPED.resolve("threshold/network.scenario.yaml"));
+        scenario("network", shipped);
+        assertThat(check()).isEmpty();
+
+        scenario("network", shipped.replace("cases:", "casse:"));
+        assertThat(check()).anyMatch(problem -> problem.contains("casse"));
     }
 
     @Test
