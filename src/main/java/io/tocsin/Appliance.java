@@ -377,8 +377,6 @@ public final class Appliance implements AutoCloseable {
     private PagingReport.InForce pagingInForce() {
         Settings present = reconfiguration.inForce();
         return new PagingReport.InForce(
-                onCall.get(),
-                monitor.storedSilences(),
                 present.sources().checkIns().values().stream()
                         .map(CheckInSettings::labelsWithPlace)
                         .toList(),

@@ -8,19 +8,17 @@ import io.tocsin.model.Text;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.monitor.port.Query;
 import io.tocsin.monitor.port.ReceiversResponse;
-import io.tocsin.monitor.simulate.PagingRoute;
-import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.service.OnCallResponse;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.StatusReport;
 import io.tocsin.platform.json.JsonBinder;
-import io.tocsin.silence.Silence;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -35,14 +33,18 @@ import java.util.stream.Stream;
 
 /**
  * Answers whether a page would arrive. It tests the route of each set of labels that is in use at the owner of its cluster, and has
- * {@link PagingVerdict} judge them. For one event loop.
+ * {@link PagingVerdict} judge them. A test is kept until its basis changes, while the health of receivers is read for each request. For
+ * one event loop.
  */
 public final class PagingReport implements StatusReport {
     /** Each set of labels costs a simulation. */
     private static final int MOST_ROUTES = 16;
 
-    /** Unless something else changes, the routes of labels are tested once in this period, which begins with the hours of rows. */
+    /** A test whose result may move with the clock is repeated once in this period, which begins with the hours of rows. */
     private static final Duration KEPT = Duration.ofMinutes(2);
+
+    /** The same for any other test, as a member of an earlier release does not say what has changed. */
+    private static final Duration KEPT_IF_STEADY = Duration.ofHours(1);
 
     /** Shorter than a command waits for its answer. The tests go on, and the next request gets them. */
     private static final Duration PATIENCE = Duration.ofSeconds(13);
@@ -55,24 +57,30 @@ public final class PagingReport implements StatusReport {
     private final Supplier<Future<OnCallResponse>> onCall;
     private final Supplier<InForce> inForce;
     private final Clock clock;
-    private final Map<Map<String, String>, Future<JsonObject>> tested = new HashMap<>();
-    private List<Object> testedFor = List.of();
+    private final Map<Map<String, String>, Test> tested = new HashMap<>();
+    private JsonArray testedFor = new JsonArray();
+
+    private record Test(Future<JsonObject> preview, Instant at) {
+        /** A silence that the test has met will end, so such a result is not steady either. */
+        boolean isOutdated(Instant now, boolean steady) {
+            if (!preview.succeeded()) {
+                return preview.failed();
+            }
+            boolean silenced = objects(preview.result().getJsonArray("steps"))
+                    .anyMatch(step -> step.getString("suppressed") != null);
+            long period = (steady && !silenced ? KEPT_IF_STEADY : KEPT).toMillis();
+            return at.toEpochMilli() / period != now.toEpochMilli() / period;
+        }
+    }
 
     /**
-     * What is in force on this member. The routes are tested again when it changes.
+     * What is in force on this member.
      *
-     * @param recipients the receivers, people and rotas
-     * @param silences the stored ones
      * @param jobs the labels of each configured job, with {@code cluster} and {@code node}; a monitor knows them only once the job has run on a node
      * @param differences the members whose configuration differs
      * @param watchdog whether one is configured
      */
-    public record InForce(
-            Recipients recipients,
-            List<Silence> silences,
-            List<Map<String, String>> jobs,
-            List<SetupDifference> differences,
-            boolean watchdog) {}
+    public record InForce(List<Map<String, String>> jobs, List<SetupDifference> differences, boolean watchdog) {}
 
     /**
      * For one member.
@@ -97,7 +105,10 @@ public final class PagingReport implements StatusReport {
     @Override
     public Future<JsonObject> get() {
         InForce present = inForce.get();
-        Future<JsonObject> plain = test(Map.of());
+        Future<JsonObject> plain = queries.ask(Query.routeBasis()).compose(basis -> {
+            forgetOutdatedTests(basis);
+            return test(Map.of());
+        });
         Future<JsonObject> status = receivers.get();
         Future<OnCallResponse> people = onCall.get();
         return Future.all(plain, status, people)
@@ -107,7 +118,6 @@ public final class PagingReport implements StatusReport {
                             .toList();
                     PagingVerdict verdict = new PagingVerdict(
                             JsonBinder.fromJson(status.result(), ReceiversResponse.class), people.result());
-                    forgetOutdatedTests(present, plain.result());
                     return setsInUse(routedBy, present).compose(sets -> judge(sets, routedBy, plain.result(), verdict));
                 })
                 .map(answer -> answer.put("watchdog", present.watchdog()).put("notes", notes(present)))
@@ -129,39 +139,32 @@ public final class PagingReport implements StatusReport {
         List<String> unasked = routedBy.stream()
                 .filter(name -> labelled.stream().noneMatch(set -> set.containsKey(name)))
                 .toList();
-        tested.keySet().retainAll(asked);
+        tested.keySet().removeIf(labels -> !labels.isEmpty() && !asked.contains(labels));
         // one after another, so that a person's own test of the routes is not refused meanwhile
         Future<?> done = Future.succeededFuture();
         for (Map<String, String> labels : asked) {
-            done = done.compose(before -> tested.computeIfAbsent(labels, this::test))
-                    .map(preview -> verdict.add(labels, true, preview));
+            done = done.compose(before -> test(labels)).map(preview -> verdict.add(labels, true, preview));
         }
         return done.map(all -> verdict.add(
                         Map.of(), sets.isEmpty() || labelled.size() < sets.size() || routedBy.isEmpty(), plain)
                 .json(labelled.size() - asked.size(), unasked));
     }
 
-    private void forgetOutdatedTests(InForce present, JsonObject plain) {
-        List<Object> state = List.of(
-                present,
-                plain.getString("rule_hash"),
-                String.valueOf(plain.getString("member")),
-                PagingRoute.of(plain, Set.of()),
-                present.recipients().nextChange(clock.instant()),
-                clock.millis() / KEPT.toMillis());
-        if (!state.equals(testedFor)) {
-            testedFor = state;
+    private void forgetOutdatedTests(JsonArray basis) {
+        if (!basis.equals(testedFor)) {
+            testedFor = basis;
             tested.clear();
         }
-        tested.values().removeIf(Future::failed);
+        boolean steady = objects(basis).allMatch(lane -> lane.getBoolean("steady"));
+        tested.values().removeIf(test -> test.isOutdated(clock.instant(), steady));
     }
 
     private Future<JsonObject> test(Map<String, String> labels) {
-        return queries.ask(Query.routeTest(
-                Stream.concat(PagingVerdict.words(labels).stream(), Stream.of("severity=critical"))
-                        .toList(),
-                null,
-                null));
+        List<String> words = Stream.concat(PagingVerdict.words(labels).stream(), Stream.of("severity=critical"))
+                .toList();
+        return tested.computeIfAbsent(
+                        labels, _ -> new Test(queries.ask(Query.routeTest(words, null, null)), clock.instant()))
+                .preview();
     }
 
     /** As far as rows read them, the most common one first. Where members differ, it also matters who owns the cluster. */

@@ -443,6 +443,8 @@ public final class LaneVerticle extends VerticleBase {
                 case "why-not" ->
                     monitor == null ? Future.succeededFuture() : whyNot.answer(query, monitor, monitors.rules());
                 case "route-test" -> routeTests.answer(query, monitors.rules(), monitors::routingSetup, now());
+                case "route-basis" ->
+                    routeTests.basis(monitors.byCluster().keySet(), monitors.rules(), monitors::routingSetup, now());
                 case "route-test-cluster" -> routeTests.cluster(query);
                 case "route-test-clusters" ->
                     routeTests.clusters(query, monitors.byCluster().values());

@@ -237,6 +237,7 @@ final class QueryRouter implements Queries {
                             "silenced",
                             "receivers",
                             "recipients",
+                            "route-basis",
                             "team-choices" -> joined(answers);
                     case "rules" -> RuleCounters.merge(answers);
                     default ->

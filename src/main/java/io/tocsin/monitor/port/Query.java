@@ -149,6 +149,14 @@ public record Query<R>(Class<R> result, JsonObject json) {
                 .with("at", at);
     }
 
+    /**
+     * {@code [{stamp, steady}]} of all lanes. A stamp changes with anything that may change the result of a {@link #routeTest} that names
+     * no node. Unless all are steady, that result may also move with the clock.
+     */
+    public static Query<JsonArray> routeBasis() {
+        return of(JsonArray.class, "route-basis");
+    }
+
     /** For each cluster, the sets of labels of what it watches as {@code {cluster, sets: [{labels, count}]}}, without labels of other names than these. */
     public static Query<JsonArray> labelSets(List<String> names, List<Map<String, String>> jobs) {
         return of(JsonArray.class, "label-sets")

@@ -3,6 +3,7 @@ package io.tocsin.monitor.query;
 import io.tocsin.bus.Failure;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.labels.LabelMapping;
+import io.tocsin.model.Head;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.simulate.AssumedAlert;
@@ -19,7 +20,10 @@ import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Answers who would hear of an alert. The simulation runs on another thread than the lane's, with a time limit, since a rule
@@ -32,10 +36,33 @@ public final class RouteTestService {
     private final TimeLimitedExecutor executor;
     private final LabelMapping mapping;
     private int waiting;
+    private List<Object> basis = List.of();
+    private String stamp;
 
     public RouteTestService(Vertx vertx, LabelMapping mapping) {
         this.mapping = mapping;
         this.executor = new TimeLimitedExecutor(vertx);
+    }
+
+    /** Answers {@link io.tocsin.monitor.port.Query#routeBasis} for the clusters of a lane; has to be called on the lane's context. */
+    public Future<Object> basis(
+            Set<String> clusters, RuleSet rules, Function<String, RoutePreview.Setup> setups, Instant now) {
+        RoutePreview.Setup setup = setups.apply(Head.DEFAULT_CLUSTER);
+        Instant next = setup.nextChange(now);
+        List<Object> present = List.of(
+                rules.hash(),
+                setup,
+                clusters.stream().collect(Collectors.toMap(name -> name, setups)),
+                next,
+                setup.silences().silences().stream()
+                        .filter(one -> one.active(now))
+                        .count());
+        if (!present.equals(basis)) {
+            basis = present;
+            stamp = UUID.randomUUID().toString();
+        }
+        boolean steady = rules.placesWithHours().isEmpty() && next.isAfter(now.plus(RoutePreview.FOLLOWED_FOR));
+        return Future.succeededFuture(JsonArray.of(JsonObject.of("stamp", stamp, "steady", steady)));
     }
 
     /** Sketches those clusters of a lane that have a node of the question; has to be called on the lane's context. */

@@ -41,7 +41,9 @@ import java.util.stream.Collectors;
  * healthy, and follows it for a day in which no one acknowledges. The answer is the document of {@code GET /api/v1/routes/test}.
  */
 public final class RoutePreview {
-    private static final Duration FOLLOWED_FOR = Duration.ofDays(1);
+    /** How far it looks ahead. */
+    public static final Duration FOLLOWED_FOR = Duration.ofDays(1);
+
     private static final int MOST_ROWS = 20;
 
     private final RuleSet rules;
@@ -73,7 +75,14 @@ public final class RoutePreview {
      * @param topology the nodes that the configuration lists for the cluster; null if it lists none
      */
     public record Setup(
-            Recipients recipients, SilenceIndex silences, ZoneId zone, Map<String, String> stuck, Topology topology) {}
+            Recipients recipients, SilenceIndex silences, ZoneId zone, Map<String, String> stuck, Topology topology) {
+        /** When a rota next changes hands, or a silence or a maintenance begins; {@link Instant#MAX} if never. */
+        public Instant nextChange(Instant after) {
+            Instant handOver = recipients.nextChange(after);
+            Instant silence = silences.nextStart(after);
+            return silence != null && silence.isBefore(handOver) ? silence : handOver;
+        }
+    }
 
     private RoutePreview(RuleSet rules, Setup setup, ClusterSketch cluster, AssumedAlert question, Instant start) {
         this.rules = rules;

@@ -142,5 +142,34 @@ class PagingTest {
         assertThat(tocsin.run("silence", "add", "--by", "ann", "team=db", "--for", "1h", "--message", "move"))
                 .satisfies(result -> assertThat(result.code()).as(result.err()).isZero());
         assertThat(problems()).containsExactly("A critical alert would be silenced.");
+
+        clock.advance(Duration.ofHours(1));
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void maintenanceShowsWhenItBeginsAndUntilItEnds() throws IOException {
+        start(
+                "team=db,ann\n",
+                "maintenance: {move: {days: [tue], from: '12:10', until: '12:30', zone: UTC, matchers: [team=db]}}");
+        watch("db", "healthy");
+        assertThat(problems()).isEmpty();
+        clock.advance(Duration.ofMinutes(11));
+        assertThat(problems()).containsExactly("A critical alert would be silenced.");
+        clock.advance(Duration.ofMinutes(21));
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void editedRowShowsAtOnce() throws IOException {
+        start("team=db,ann\n", "");
+        watch("db", "healthy");
+        assertThat(problems()).isEmpty();
+        Files.writeString(folder.resolve("rules/routing/teams.csv"), "labels,receivers\nteam=web,ann\n");
+        assertThat(tocsin.http()
+                        .post("/-/reload", "application/json", new byte[0])
+                        .status())
+                .isEqualTo(200);
+        assertThat(problems()).containsExactly("A critical alert would reach only the log.");
     }
 }
