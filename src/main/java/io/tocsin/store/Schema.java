@@ -79,7 +79,8 @@ final class Schema {
             "V31__lasting_readings.sql -209675531",
             "V32__draining_windows.sql 504972733",
             "V33__edited_silences.sql 1060792276",
-            "V34__circumstances.sql 1928172820");
+            "V34__circumstances.sql 1928172820",
+            "V35__alerts_by_node.sql -994751080");
 
     /** The version of the newest script. */
     static final int VERSION = SCRIPTS.size();

@@ -58,6 +58,7 @@ final class Version7 {
             "ALTER TABLE owner DROP COLUMN readings_epoch",
             "ALTER TABLE transition DROP COLUMN circumstances",
             "ALTER TABLE notification DROP COLUMN circumstances",
+            "DROP INDEX alert_by_node",
             "DELETE FROM schema_history WHERE installed_rank > 7");
 
     private Version7() {}
