@@ -1,6 +1,7 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +27,9 @@ final class AlertFacts {
     /** The ids of the alerts about each node, and of those without one. */
     private final SmallMultimap<String, String> byNode = new SmallMultimap<>();
 
+    /** The ids of those that have fired. */
+    private final Map<AlertKey, String> fired = new HashMap<>();
+
     /** By the name of a label, whether a routing or escalation rule names it. */
     private final Map<String, Boolean> routedBy = new HashMap<>();
 
@@ -43,6 +47,12 @@ final class AlertFacts {
         if (before != null && (!alert.open() || !nodeOf(alert).equals(nodeOf(before.alert)))) {
             byNode.remove(nodeOf(before.alert), alert.id());
         }
+        if (before != null) {
+            fired.remove(before.alert.key(), alert.id());
+        }
+        if (alert.open() && alert.firedAt() != null) {
+            fired.put(alert.key(), alert.id());
+        }
         List<FactHandle> handles = replace(before == null ? List.of() : before.handles, alert);
         if (alert.open()) {
             open.put(alert.id(), new Fact(alert, handles));
@@ -50,6 +60,11 @@ final class AlertFacts {
         } else {
             open.remove(alert.id());
         }
+    }
+
+    /** Whether an alert of a key is open and has fired. */
+    boolean hasFired(AlertKey key) {
+        return fired.containsKey(key);
     }
 
     List<Alert> all() {

@@ -13,9 +13,9 @@ import io.tocsin.tracking.ActiveFinding;
 import io.tocsin.tracking.StoredFinding;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The present state of the facts of a session: readings, and the series and sources that earlier facts were about. */
@@ -45,9 +45,18 @@ public final class FactLookup {
      * @param max how many at most
      */
     public List<Object> facts(List<Class<?>> types, int max) {
-        Collection<?> found =
-                facts.session().getObjects(fact -> types.stream().anyMatch(type -> type.isInstance(fact)));
-        return found.stream().limit(max).map(this::newest).toList();
+        return facts(types, _ -> true, max);
+    }
+
+    /** Those of them that satisfy a condition. */
+    public List<Object> facts(List<Class<?>> types, Predicate<Object> wanted, int max) {
+        List<Object> found = new ArrayList<>();
+        for (Object fact : facts.session().getObjects()) {
+            if (found.size() < max && wanted.test(fact) && types.stream().anyMatch(type -> type.isInstance(fact))) {
+                found.add(newest(fact));
+            }
+        }
+        return found;
     }
 
     /** The engine may hold an older reading where that makes no difference to any rule. */

@@ -101,6 +101,12 @@ public final class SessionView {
         return facts.sources().get(name, null) != null;
     }
 
+    /** Whether a node is among the {@link #nodes}. */
+    public boolean hasReported(String name) {
+        SourceState node = facts.sources().get(name, null);
+        return node != null && node.reported;
+    }
+
     /** Whether nothing is heard from the node of a reading, and the reading would count as heard. */
     public boolean wouldEndSilence(Reading reading) {
         SourceState node = facts.sources().get(reading.node(), null);
@@ -170,11 +176,8 @@ public final class SessionView {
     }
 
     private boolean keepsAlertOpen(ClusterHealth report) {
-        Set<AlertKey> waiting = session.awaited().waitingFor(report.key());
         return conclusions.hasFindings(report.key())
-                || !waiting.isEmpty()
-                        && alerts.all().stream()
-                                .anyMatch(alert -> alert.firedAt() != null && waiting.contains(alert.key()));
+                || session.awaited().waitingFor(report.key()).stream().anyMatch(alerts::hasFired);
     }
 
     /** Without a topology the rules count the nodes that have reported; a failed node that never did is one more. */

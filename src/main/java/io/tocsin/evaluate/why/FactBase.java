@@ -46,7 +46,7 @@ final class FactBase {
                 : ofNode.computeIfAbsent(
                         type,
                         wanted -> of(wanted).stream()
-                                .filter(fact -> node(fact) == null || node(fact).equals(node))
+                                .filter(WhyNot.factsOf(node))
                                 .filter(fact -> !isGroup || group(fact) == null || node.equals(group(fact)))
                                 .toList());
     }

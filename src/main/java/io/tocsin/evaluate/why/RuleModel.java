@@ -8,11 +8,11 @@ import io.tocsin.evaluate.parse.RuleElement;
 import io.tocsin.evaluate.parse.TwoSidedJoins;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.drools.model.AccumulatePattern;
 import org.drools.model.Condition;
 import org.drools.model.Consequence;
@@ -52,11 +52,14 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
         }
 
         private void addTerms(Pattern<?> pattern) {
-            terms.put(
-                    pattern,
-                    constraints(pattern.getConstraint()).stream()
-                            .map(constraint -> Term.of(constraint, element))
-                            .toList());
+            terms.put(pattern, readTerms(pattern));
+        }
+
+        /** The constraints of any pattern in it. */
+        List<Term> readTerms(Pattern<?> pattern) {
+            return constraints(pattern.getConstraint()).stream()
+                    .map(constraint -> Term.of(constraint, element))
+                    .toList();
         }
 
         /** The pattern itself, or the only one inside; null if there are several. */
@@ -220,18 +223,20 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
 
     /** The types of the facts that the rule matches. */
     List<Class<?>> factTypes() {
-        Set<Class<?>> types = new LinkedHashSet<>();
-        parts.forEach(part -> addTypes(part.condition(), types));
-        return List.copyOf(types);
+        return parts.stream()
+                .flatMap(part -> patterns(part.condition()))
+                .<Class<?>>map(pattern -> pattern.getPatternVariable().getType())
+                .distinct()
+                .toList();
     }
 
-    private static void addTypes(Condition condition, Set<Class<?>> types) {
+    /** The patterns on facts in a condition, however deep. */
+    static Stream<Pattern<?>> patterns(Condition condition) {
         if (condition instanceof AccumulatePattern<?> accumulate) {
-            addTypes(AggregateModel.source(accumulate), types);
-        } else if (condition instanceof Pattern<?> pattern) {
-            types.add(pattern.getPatternVariable().getType());
-        } else {
-            condition.getSubConditions().forEach(inner -> addTypes(inner, types));
+            return patterns(AggregateModel.source(accumulate));
         }
+        return condition instanceof Pattern<?> pattern
+                ? Stream.of(pattern)
+                : condition.getSubConditions().stream().flatMap(RuleModel::patterns);
     }
 }

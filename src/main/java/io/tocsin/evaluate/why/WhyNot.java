@@ -4,6 +4,7 @@ import io.tocsin.evaluate.engine.DryRunConclusion;
 import io.tocsin.evaluate.parse.RuleElement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.drools.model.Condition;
 import org.drools.model.Rule;
 import org.drools.model.Variable;
@@ -15,6 +16,7 @@ public final class WhyNot {
     private static final int MAX_ANCHORS = 2_000;
 
     private final RuleModel rule;
+    private final RuleReach reach;
 
     /**
      * For a compiled rule.
@@ -26,6 +28,16 @@ public final class WhyNot {
      */
     public WhyNot(Rule rule, List<RuleElement> elements, int line, boolean aboutCluster) {
         this.rule = RuleModel.of(rule, elements, line, aboutCluster);
+        this.reach = RuleReach.of(this.rule);
+    }
+
+    public RuleReach reach() {
+        return reach;
+    }
+
+    /** Selects the facts that a rule which {@linkplain RuleReach#staysOnNode stays on its node} needs: those of a node, and of none. */
+    public static Predicate<Object> factsOf(String node) {
+        return fact -> FactBase.node(fact) == null || node.equals(FactBase.node(fact));
     }
 
     /** The types of the facts that the rule matches. */

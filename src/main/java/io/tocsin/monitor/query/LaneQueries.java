@@ -165,7 +165,8 @@ public final class LaneQueries {
     /** The clusters in which a node ever reported, or in which the result of a query names it. */
     private static JsonArray clustersOf(Collection<ClusterMonitor> monitors, String node) {
         return new JsonArray(monitors.stream()
-                .filter(monitor -> monitor.session().nodesWithReadings().contains(node))
+                .filter(monitor -> monitor.session().hasReported(node)
+                        || monitor.session().nodesWithReadings().contains(node))
                 .map(ClusterMonitor::cluster)
                 .toList());
     }

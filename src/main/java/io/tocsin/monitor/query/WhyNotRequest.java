@@ -29,8 +29,9 @@ import java.util.Set;
  * @param cluster name of the monitored cluster
  * @param node name of the node to explain the rule for; null for any
  * @param at the time of the snapshot
- * @param facts the facts of the types that the rule and those behind it match, at most {@value #MAX_FACTS}
- * @param nodes names of the nodes that ever reported, or that the result of a query names
+ * @param facts the facts of the types that the rule and those behind it match, at most {@value #MAX_FACTS}; without those of
+ *     other nodes if none of them can take part in a match
+ * @param nodes names of the nodes that ever reported, or that the result of a query names; likewise without the others
  * @param lives the open alerts, by key
  * @param muted keys that were resolved by hand and do not open again yet
  * @param fault why the rule is quarantined; null if it is not
@@ -60,8 +61,13 @@ record WhyNotRequest(
         boolean quarantined = monitor.session().quarantined().contains(name);
         List<Class<?>> types = new ArrayList<>(whyNot.factTypes());
         types.addAll(rules.graph().typesBehind(name));
-        List<Object> facts = monitor.session().lookup().facts(types, MAX_FACTS);
-        List<String> nodes = monitor.session().nodesWithReadings();
+        boolean ofOneNode = node != null
+                && monitor.session().hasReported(node)
+                && whyNot.reach().staysOnNode()
+                && rules.graph().namesBehind(name).isEmpty();
+        List<Object> facts =
+                monitor.session().lookup().facts(types, ofOneNode ? WhyNot.factsOf(node) : _ -> true, MAX_FACTS);
+        List<String> nodes = ofOneNode ? List.of(node) : monitor.session().nodesWithReadings();
         return new WhyNotRequest(
                 rule,
                 rules.drl(name),

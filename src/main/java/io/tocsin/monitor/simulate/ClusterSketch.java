@@ -2,6 +2,7 @@ package io.tocsin.monitor.simulate;
 
 import io.tocsin.bus.AlertJson;
 import io.tocsin.evaluate.NodeNames;
+import io.tocsin.evaluate.SessionView;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.DidYouMean;
@@ -15,6 +16,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,12 +24,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
  * What a {@link RoutePreview} has to know of a real cluster.
  *
- * @param sources those of all its nodes, since rules compare the nodes that are down with those that are not
+ * @param sources those of the nodes that the question names; if nodes die, those of all, since rules compare the nodes that are down with
+ *     those that are not
  * @param open the alerts that are open now about the node of the assumed alert, and so may be its cause
  */
 public record ClusterSketch(String cluster, List<NodeSource> sources, List<Alert> open) {
@@ -50,26 +55,36 @@ public record ClusterSketch(String cluster, List<NodeSource> sources, List<Alert
 
     /** A running cluster; null if it has none of the nodes that a question names. Call it on the monitor's thread. */
     public static ClusterSketch of(ClusterMonitor monitor, AssumedAlert question) {
-        Set<String> nodes = new TreeSet<>(monitor.session().nodes());
-        if (question.nodes().stream().allMatch(name -> meant(name, nodes).isEmpty())) {
+        SessionView session = monitor.session();
+        Set<String> named = new TreeSet<>();
+        question.nodes().forEach(name -> named.addAll(meant(name, session)));
+        if (named.isEmpty()) {
             return null;
         }
         Map<String, Duration> checked = new HashMap<>();
         Map<String, Duration> heard = new HashMap<>();
-        for (Reading reading : monitor.session().readings()) {
-            if (reading.node() != null) {
-                boolean connects = reading instanceof HealthCheck check && check.observer() != null;
-                (connects ? checked : heard)
-                        .merge(
-                                reading.node(),
-                                Objects.requireNonNullElse(reading.head().ttl(), DEFAULT_TTL),
-                                (one, other) -> one.compareTo(other) > 0 ? one : other);
-            }
+        Consumer<Reading> noteTtl = reading -> {
+            boolean connects = reading instanceof HealthCheck check && check.observer() != null;
+            (connects ? checked : heard)
+                    .merge(
+                            reading.node(),
+                            Objects.requireNonNullElse(reading.head().ttl(), DEFAULT_TTL),
+                            BinaryOperator.maxBy(Comparator.naturalOrder()));
+        };
+        named.forEach(node -> session.lookup().readingsOf(node).forEach(noteTtl));
+        Set<String> nodes = named;
+        if (!question.dying().isEmpty()) {
+            nodes = new TreeSet<>(session.nodes());
+            // the others stay healthy for good, so it matters only whether a check connects to them
+            session.lookup().eachRead(reading -> {
+                if (reading instanceof HealthCheck) {
+                    noteTtl.accept(reading);
+                }
+            });
         }
         List<NodeSource> sources = new ArrayList<>();
         for (String node : nodes) {
-            List<Map<String, String>> sets =
-                    monitor.session().sources().labels().of(node);
+            List<Map<String, String>> sets = session.sources().labels().of(node);
             Duration ttl = checked.getOrDefault(node, heard.getOrDefault(node, DEFAULT_TTL));
             for (Map<String, String> labels :
                     sets == null || sets.isEmpty() ? List.of(Map.<String, String>of()) : sets) {
@@ -77,13 +92,17 @@ public record ClusterSketch(String cluster, List<NodeSource> sources, List<Alert
             }
         }
         String node = question.finding() == null ? null : question.finding().node();
-        List<String> about = node == null ? List.of() : meant(node, nodes);
+        List<String> about = node == null ? List.of() : meant(node, named);
         List<Alert> open = monitor.openAlerts().stream()
                 .filter(alert ->
                         alert.state() != AlertState.PENDING && alert.node() != null && about.contains(alert.node()))
                 .limit(MOST_OPEN)
                 .toList();
         return new ClusterSketch(monitor.cluster(), sources, open);
+    }
+
+    private static List<String> meant(String name, SessionView session) {
+        return session.hasReported(name) ? List.of(name) : meant(name, new TreeSet<>(session.nodes()));
     }
 
     /** The node of that name, or else those whose short or full name it is. */
