@@ -68,8 +68,13 @@ public final class NodeNames {
         return one.equals(other) || one.startsWith(other + ".") || other.startsWith(one + ".");
     }
 
+    /** Whether two names are equal, or those of machines with the same short name, so that each matters for what the other means. */
+    public static boolean mayBeOne(String one, String other) {
+        return one.equals(other) || shortName(one).equals(shortName(other)) && isHost(one);
+    }
+
     /** Whether it is the name of a machine, not an address and not a program with its port. */
-    private static boolean isHost(String name) {
+    public static boolean isHost(String name) {
         return name.indexOf(':') < 0 && !ADDRESS.matcher(name).matches();
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -24,7 +25,7 @@ public final class ClusterScan {
     private final Instant until;
     private final Consumer<RecordingEntry> consumer;
     private final Runnable afterFrame;
-    private Predicate<String> isRead = name -> true;
+    private BiPredicate<String, String> isRead = (node, name) -> true;
     private Predicate<String> wantsNode = node -> true;
     private RecordingHeader header;
     private boolean lastFileComplete;
@@ -53,14 +54,14 @@ public final class ClusterScan {
     /**
      * Leaves out nearly all series of exporters that no rule reads. Enough remain for nodes to keep their labels and signs of life.
      *
-     * @param isRead whether a rule reads the metric of a name
+     * @param isRead whether a rule reads a metric, given its node, which may be null, and its name
      */
-    public void skipUnread(Predicate<String> isRead) {
+    public void skipUnread(BiPredicate<String, String> isRead) {
         this.isRead = isRead;
     }
 
     /**
-     * Leaves out the plain metrics of other nodes without decoding them. They are most of the recording of a large cluster.
+     * Leaves out the plain metrics of other nodes, but for results of queries, without decoding them. They are most of the recording of a large cluster.
      *
      * @param nodes whether the metrics of a node are wanted; it is given null for a metric without a node
      */

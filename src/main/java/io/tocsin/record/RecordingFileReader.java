@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import java.util.zip.DataFormatException;
@@ -130,8 +131,8 @@ public final class RecordingFileReader implements AutoCloseable {
         return complete;
     }
 
-    /** Leaves out the {@link SkippedSeries}, given the names of the metrics that rules read. Call it before {@link #next}. */
-    public void skipUnread(Predicate<String> isRead) {
+    /** As {@link ClusterScan#skipUnread}. Call it before {@link #next}. */
+    public void skipUnread(BiPredicate<String, String> isRead) {
         entries.telemetry.skipUnread(isRead);
     }
 

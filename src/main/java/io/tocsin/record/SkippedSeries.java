@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /**
  * Decides which readings of one file a replay can skip: the metrics of exporters that no rule reads. A few of each target remain,
@@ -16,7 +16,7 @@ final class SkippedSeries {
     /** By this metric, the series of a Pushgateway are known to give their node no labels. */
     private static final String PUSHED = "push_time_seconds";
 
-    private final Predicate<String> isRead;
+    private final BiPredicate<String, String> isRead;
     private final Map<TargetKey, Target> targets = new HashMap<>();
 
     private record TargetKey(String cluster, String node, String job, String instance, boolean relayed) {}
@@ -35,8 +35,8 @@ final class SkippedSeries {
         }
     }
 
-    /** @param isRead whether a rule reads the metric of a name */
-    SkippedSeries(Predicate<String> isRead) {
+    /** @param isRead whether a rule reads a metric, given its node and its name */
+    SkippedSeries(BiPredicate<String, String> isRead) {
         this.isRead = isRead;
     }
 
@@ -47,7 +47,9 @@ final class SkippedSeries {
                 && labels.containsKey("job")
                 && series.ttl() != null
                 && !series.infoLabels().contains(Head.QUERIED);
-        if (!ofExporter || isRead.test(series.name()) || series.name().equals(PUSHED)) {
+        if (!ofExporter
+                || isRead.test(series.node(), series.name())
+                || series.name().equals(PUSHED)) {
             return null;
         }
         TargetKey key = new TargetKey(

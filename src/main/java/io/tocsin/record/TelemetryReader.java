@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** Decodes the messages that {@link TelemetryWriter} encoded. */
@@ -52,7 +53,6 @@ final class TelemetryReader {
         /** Null if all its messages are wanted. */
         private final SkippedSeries.Unread unread;
 
-        private boolean ofOtherNode;
         private String key;
 
         private Series(MessageTemplate template, SkippedSeries.Unread unread) {
@@ -69,7 +69,9 @@ final class TelemetryReader {
 
     private final BinaryReader in;
     private final StringTable strings;
+    /** By their numbers; null for a metric of a node that is not wanted. */
     private final List<Series> series = new ArrayList<>();
+
     private Instant lastReceivedAt;
     /** Null if all messages are wanted. */
     private SkippedSeries skipped;
@@ -98,7 +100,7 @@ final class TelemetryReader {
     }
 
     /** As {@link RecordingFileReader#skipUnread}. */
-    void skipUnread(Predicate<String> isRead) {
+    void skipUnread(BiPredicate<String, String> isRead) {
         skipped = new SkippedSeries(isRead);
     }
 
@@ -115,15 +117,16 @@ final class TelemetryReader {
         }
         if (number == 0) {
             MessageTemplate template = MessageTemplate.read(in, strings);
-            Series added = new Series(template, skipped == null ? null : skipped.follow(template));
-            added.ofOtherNode = template.kind() == MessageKind.METRIC && !wantsNode.test(template.node());
-            series.add(added);
+            boolean ofOtherNode = template.kind() == MessageKind.METRIC
+                    && !template.infoLabels().contains(Head.QUERIED)
+                    && !wantsNode.test(template.node());
+            series.add(ofOtherNode ? null : new Series(template, skipped == null ? null : skipped.follow(template)));
         }
         Series one = series.get(number == 0 ? series.size() - 1 : (int) number - 1);
         int flags = in.readByte();
         Instant receivedAt = readReceipt(flags, batchAt);
         Instant timestamp = readTimestamp(flags, receivedAt);
-        if (one.ofOtherNode || one.unread != null && one.unread.skips(receivedAt)) {
+        if (one == null || one.unread != null && one.unread.skips(receivedAt)) {
             skipMetric(flags);
             return null;
         }

@@ -1,7 +1,5 @@
 package io.tocsin.replay;
 
-import io.tocsin.evaluate.ResumePoint;
-import io.tocsin.evaluate.StateBlocks;
 import io.tocsin.model.Alert;
 import io.tocsin.model.DebugTrace;
 import io.tocsin.model.HealthCheck;
@@ -19,7 +17,6 @@ import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingHeader;
 import io.tocsin.sources.CounterRate;
 import io.tocsin.sources.SeriesEnd;
-import io.tocsin.store.ClusterSnapshot;
 import io.tocsin.tracking.CountedSeries;
 import io.tocsin.tracking.StoredAlert;
 import io.tocsin.tracking.StoredFinding;
@@ -30,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The readings behind an alert. For an alert about a node, they are all readings of that node and of the others that its rules matched,
@@ -124,65 +120,17 @@ final class AlertScope {
 
     /** A state without the other nodes, for lane 0. */
     RecordingEntry.Opened narrowed(RecordingEntry.Opened opened) {
-        RecordingEntry.Detail detail = opened.detail();
-        if (detail != null && detail.resume() != null) {
-            ResumePoint all = detail.resume();
-            List<Reading> readings =
-                    all.readings().stream().filter(this::includes).toList();
-            Set<String> sources = new HashSet<>();
-            readings.forEach(reading -> sources.add(reading.node()));
-            Set<String> names = new HashSet<>();
-            opened.snapshot().sources().stream()
-                    .filter(source -> hasNode(source.node()) || sources.contains(source.node()))
-                    .forEach(source -> names.add(source.name()));
-            ResumePoint some = new ResumePoint(
-                    all.startedAt(),
-                    all.expiryEnabled(),
-                    readings,
-                    all.sources().stream()
-                            .filter(source -> wholeCluster || names.contains(source.name()))
-                            .toList(),
-                    all.alerts().stream().filter(this::isOwn).toList());
-            detail = new RecordingEntry.Detail(detail.settings(), detail.quarantined(), some, detail.whole());
-        }
-        return new RecordingEntry.Opened(
-                0,
-                opened.at(),
-                opened.cluster(),
-                opened.ruleHash(),
-                wholeCluster ? opened.snapshot() : narrowed(opened.snapshot()),
-                opened.continued(),
-                opened.ruleTexts(),
-                detail);
-    }
-
-    private ClusterSnapshot narrowed(ClusterSnapshot all) {
-        return new ClusterSnapshot(
-                all.epoch(),
-                own(all.open().stream()),
-                all.lives().containsKey(alert.key())
-                        ? Map.of(alert.key(), all.lives().get(alert.key()))
-                        : Map.of(),
-                all.sources().stream().filter(source -> hasNode(source.node())).toList(),
-                all.fired().stream()
-                        .filter(one -> hasNode(one.node()) || one.key().equals(alert.key()))
-                        .toList(),
-                own(all.muted().stream()),
-                own(all.recovered().stream()),
-                all.lifeFloor(),
-                own(all.unreported().stream()),
-                StateBlocks.ofNodes(all.state(), nodes, metrics),
-                own(all.interrupted().stream()),
-                all.changes().stream().filter(one -> hasNode(one.node())).toList(),
-                all.readings().stream().filter(this::includes).toList());
-    }
-
-    private List<StoredAlert> own(Stream<StoredAlert> lives) {
-        return lives.filter(life -> isOwn(life.alert())).toList();
-    }
-
-    private boolean isOwn(Alert other) {
-        return hasNode(other.node()) || other.key().equals(alert.key());
+        return wholeCluster
+                ? new RecordingEntry.Opened(
+                        0,
+                        opened.at(),
+                        opened.cluster(),
+                        opened.ruleHash(),
+                        opened.snapshot(),
+                        opened.continued(),
+                        opened.ruleTexts(),
+                        opened.detail())
+                : new StateOfNodes(nodes, metrics, this::includes, alert.key()).cut(opened, 0);
     }
 
     private boolean hasNode(String node) {

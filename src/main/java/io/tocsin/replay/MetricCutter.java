@@ -100,7 +100,7 @@ final class MetricCutter {
                 scan.stop();
             }
         });
-        scan.skipUnread(filter::reads);
+        scan.skipUnread((_, name) -> filter.reads(name));
         scan.read(files);
     }
 

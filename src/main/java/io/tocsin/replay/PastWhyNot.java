@@ -3,10 +3,12 @@ package io.tocsin.replay;
 import io.tocsin.bus.Failure;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
-import io.tocsin.evaluate.rules.ReadMetrics;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
+import io.tocsin.model.Topology;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.query.WhyNotService;
 import io.tocsin.platform.call.Refusals;
@@ -14,6 +16,9 @@ import io.tocsin.record.ClusterScan;
 import io.tocsin.record.RecordedSettings;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingFolder;
+import io.tocsin.replay.QuestionScope.Width;
+import io.tocsin.tracking.ChangeKind;
+import io.tocsin.tracking.Transition;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -22,13 +27,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
-/** Replays one cluster up to an instant, under the rules of that time, and explains a rule there. For one request. Blocks. */
+/**
+ * Replays one cluster up to an instant, under the rules of that time, and explains a rule there. It replays only the
+ * {@link QuestionScope}, and begins again whenever that turns out to be too narrow. For one request. Blocks.
+ */
 final class PastWhyNot implements AutoCloseable {
     /**
      * An instant so soon after the beginning of its file is replayed from the file before. The state with which a file begins lacks
@@ -43,6 +51,9 @@ final class PastWhyNot implements AutoCloseable {
     @Limit("series, trends and windows of a replay on a running member, for each MiB of its heap")
     private static final int MAX_SERIES_PER_MB = 64;
 
+    @Limit("servers of a cluster whose alerts why-not --at replays all")
+    private static final int MAX_SERVERS_OF_ALL_ALERTS = 500;
+
     private static final int ENTRIES_PER_STATE_BLOCK = 32;
 
     private final Question question;
@@ -50,8 +61,10 @@ final class PastWhyNot implements AutoCloseable {
     private final ZoneId zone;
     private final Limits limits;
     private final Map<String, RuleSet> compiled = new HashMap<>();
-    /** What the rules in force read, and each rule set of the recording that reads more. */
-    private final List<ReadMetrics> read = new ArrayList<>();
+    private final QuestionScope scope;
+
+    /** Whether the scope has changed since the present pass began. */
+    private boolean again;
 
     private ReplayEngine engine;
     private ClusterScan scan;
@@ -87,23 +100,32 @@ final class PastWhyNot implements AutoCloseable {
         this.inForce = inForce;
         this.zone = zone;
         this.limits = limits;
+        this.scope = new QuestionScope(question.rule, question.node);
     }
 
     /**
      * Answers a question from the recording of this member.
      *
+     * @param histories gives the stored history of an alert by its id; empty if there is none
      * @param zone that of the times in its sentences
      * @return {@code {answer, epoch}}, or {@code {missing}} with the reason why the instant is not recorded
      * @throws ReplyException if there was no such rule, or a limit is exceeded
      */
-    static JsonObject ask(Question question, LocalRecording recording, RuleSet inForce, ZoneId zone, Limits limits)
+    static JsonObject ask(
+            Question question,
+            LocalRecording recording,
+            Function<String, List<Transition>> histories,
+            RuleSet inForce,
+            ZoneId zone,
+            Limits limits)
             throws IOException {
         try (PastWhyNot replay = new PastWhyNot(question, inForce, zone, limits)) {
-            return replay.answer(recording);
+            return replay.answer(recording, histories);
         }
     }
 
-    private JsonObject answer(LocalRecording recording) throws IOException {
+    private JsonObject answer(LocalRecording recording, Function<String, List<Transition>> histories)
+            throws IOException {
         List<Path> files = recording.filesUntil(question.at);
         int covering = RecordingFolder.covering(files, question.at);
         if (covering < 0) {
@@ -115,39 +137,80 @@ final class PastWhyNot implements AutoCloseable {
                             : off != null ? off : "nothing is recorded yet");
         }
         int first = Math.min(covering, RecordingFolder.covering(files, question.at.minus(RUN_UP)));
-        replay(files.subList(Math.max(0, Math.max(first, covering - 1)), files.size()));
-        if (begin == null) {
-            return missing(gap(recording));
-        }
-        engine.finish();
-        // missing readings would count as silence, although nothing could be received
-        Instant until = question.at.isAfter(reached.plus(PAUSE)) ? reached : question.at;
-        engine.replay(new EntryBatch(null, false, List.of(new RecordingEntry.Tick(begin.lane(), until))));
-        ClusterMonitor monitor = engine.monitor(question.cluster);
+        scope.add(inForce);
+        ClusterMonitor monitor;
+        do {
+            replay(files.subList(Math.max(0, Math.max(first, covering - 1)), files.size()));
+            if (begin == null) {
+                return missing(gap(recording));
+            }
+            monitor = finish();
+        } while (scope.widen(widthFor(monitor, histories)));
         if (monitor == null) {
             throw Refusals.of(
                     Failure.UNPROCESSABLE,
                     "the replay failed: " + String.join("; ", engine.outcome().failures()));
         }
-        monitor.advance(until);
         return JsonObject.of("answer", explain(monitor, files.get(covering)), "epoch", monitor.epoch());
     }
 
-    /** Replays what the rules read. If the rules of that time turn out to read more, it starts again with those series too. */
     private void replay(List<Path> files) {
-        read.add(inForce.readMetrics());
-        int known;
         do {
-            known = read.size();
+            again = false;
             begin = null;
             gapSince = null;
             scan = new ClusterScan(question.cluster, question.at, this::take, this::checkLimits);
-            scan.skipUnread(name -> read.stream().anyMatch(rules -> rules.contains(name)));
+            scan.skipUnread(scope::reads);
+            scan.onlyMetricsOf(scope::hasNode);
             scan.read(files);
-        } while (read.size() > known);
+        } while (again);
     }
 
-    private void take(RecordingEntry entry) {
+    private void beginAgain() {
+        again = true;
+        scan.stop();
+    }
+
+    /** The monitor at the instant; null if it has failed. */
+    private ClusterMonitor finish() {
+        engine.finish();
+        // missing readings would count as silence, although nothing could be received
+        Instant until = question.at.isAfter(reached.plus(PAUSE)) ? reached : question.at;
+        engine.replay(new EntryBatch(null, false, List.of(new RecordingEntry.Tick(begin.lane(), until))));
+        ClusterMonitor monitor = engine.monitor(question.cluster);
+        if (monitor != null) {
+            monitor.advance(until);
+        }
+        return monitor;
+    }
+
+    /** Any alert of the cluster may be the cause of one that the answer tells of, and for an unknown node it lists the others. */
+    private Width widthFor(ClusterMonitor monitor, Function<String, List<Transition>> histories) {
+        if (monitor == null || !engine.outcome().failures().isEmpty()) {
+            return Width.ALL_ALERTS;
+        }
+        if (scope.width() == Width.NODE && !monitor.session().hasReported(question.node)) {
+            return Width.CLUSTER;
+        }
+        boolean mayHaveCause = monitor.registry().openLives().stream()
+                .filter(life -> life.alert().state() != AlertState.PENDING && scope.isInAnswer(life))
+                .anyMatch(life -> mayHaveHadCause(
+                        life.alert(), histories.apply(life.alert().id())));
+        return mayHaveCause ? Width.ALL_ALERTS : Width.NODE;
+    }
+
+    private boolean mayHaveHadCause(Alert alert, List<Transition> history) {
+        // the numbers of alerts may jump with those of other nodes, so the history may be that of another alert
+        boolean isKnown = history.stream()
+                .anyMatch(one -> one.kind() == ChangeKind.FIRED
+                        && one.at().toEpochMilli() == alert.firedAt().toEpochMilli());
+        return !isKnown
+                || alert.suppression() != null && alert.suppression().isByAlert()
+                || history.stream().anyMatch(one -> !one.at().isAfter(question.at) && one.mayBeSuppressionByAlert());
+    }
+
+    private void take(RecordingEntry recorded) {
+        RecordingEntry entry = scope.narrowed(recorded);
         if (entry instanceof RecordingEntry.Gap gap) {
             gapSince = begin == null && gapSince != null ? gapSince : gap.at();
             gapReason = gap.reason();
@@ -157,17 +220,32 @@ final class PastWhyNot implements AutoCloseable {
         reached = entry.at();
         if (begin == null) {
             begin = (RecordingEntry.Opened) entry;
-            checkSeries(begin.readings().size()
-                    + (long) ENTRIES_PER_STATE_BLOCK * begin.snapshot().state().size());
+            Topology topology = scan.header().topologies().get(question.cluster);
+            if (topology != null
+                    && question.node != null
+                    && topology.nodes().contains(question.node)
+                    && scope.widen(Width.CLUSTER)) {
+                beginAgain();
+                return;
+            }
+            checkSize(
+                    0,
+                    begin.readings().size()
+                            + (long) ENTRIES_PER_STATE_BLOCK
+                                    * begin.snapshot().state().size());
+            if (again) {
+                return;
+            }
             closeEngine();
             engine = new ReplayEngine(inForce, "", this::rulesUnder);
-            engine.replay(new EntryBatch(scan.header(), false, List.of()));
+            engine.replay(new EntryBatch(scope.narrowed(scan.header()), false, List.of()));
         }
         engine.replay(new EntryBatch(null, false, List.of(entry)));
         limits.checkTime.run();
         ClusterMonitor monitor = engine.monitor(question.cluster);
-        if (monitor != null) {
-            checkSeries(
+        if (monitor != null && !again) {
+            checkSize(
+                    monitor.session().sources().serverCount(List.of()),
                     (long) monitor.session().size() + monitor.saved().state().size());
         }
     }
@@ -177,9 +255,8 @@ final class PastWhyNot implements AutoCloseable {
             return inForce;
         }
         RuleSet rules = compile(settings);
-        if (read.stream().noneMatch(known -> known.containsAll(rules.readMetrics()))) {
-            read.add(rules.readMetrics());
-            scan.stop();
+        if (scope.add(rules)) {
+            beginAgain();
         }
         return rules;
     }
@@ -204,14 +281,17 @@ final class PastWhyNot implements AutoCloseable {
         }
     }
 
-    private void checkSeries(long series) {
-        if (series > limits.maxSeries) {
+    private void checkSize(int servers, long series) {
+        if (scope.width() == Width.ALL_ALERTS && (servers > MAX_SERVERS_OF_ALL_ALERTS || series > limits.maxSeries)) {
+            scope.cap();
+            beginAgain();
+        } else if (series > limits.maxSeries) {
             throw Refusals.of(
                     Failure.UNPROCESSABLE,
                     "cluster " + Text.clean(question.cluster) + " had more than " + limits.maxSeries
                             + " series, trends and windows, which is the most that a replay may hold in this heap;"
                             + " raise -Xmx"
-                            + (read.stream().anyMatch(ReadMetrics::all)
+                            + (scope.readsAllMetrics()
                                     ? ". All series count, because a rule has a Metric or Trend without a literal name"
                                     : ""));
         }
@@ -228,6 +308,10 @@ final class PastWhyNot implements AutoCloseable {
         }
         if (begin.continued() && (begin.detail() == null || !begin.detail().whole())) {
             notes.add("readings, trends and windows from before " + time(begin.at()) + " may be missing");
+        }
+        if (scope.isCapped()) {
+            notes.add("the cluster is too large to replay all its alerts, so those on the metrics of other nodes may be"
+                    + " missing, also as causes");
         }
         if (monitor.now().isBefore(question.at)) {
             notes.add("Tocsin was suspended or overloaded then; this is what it knew at " + time(monitor.now()));

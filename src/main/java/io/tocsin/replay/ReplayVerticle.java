@@ -15,7 +15,9 @@ import io.tocsin.platform.process.HeapNearlyFull;
 import io.tocsin.record.Excerpt;
 import io.tocsin.record.ReadingSelection;
 import io.tocsin.store.Store;
+import io.tocsin.store.StoreException;
 import io.tocsin.tracking.StoredAlert;
+import io.tocsin.tracking.Transition;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
@@ -362,10 +364,19 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
     private JsonObject whyNot(PastWhyNot.Question question, ZoneId zone, PastWhyNot.Limits limits) throws IOException {
         while (true) {
             RuleSet rules = member.rules.get();
-            JsonObject answer = PastWhyNot.ask(question, recording, rules, zone, limits);
+            JsonObject answer = PastWhyNot.ask(question, recording, this::history, rules, zone, limits);
             if (member.rules.get() == rules) {
                 return answer;
             }
+        }
+    }
+
+    private List<Transition> history(String alertId) {
+        try {
+            return member.store.history().transitions(alertId);
+        } catch (StoreException unavailable) {
+            LOG.debug("a replay does without the history of an alert, and so takes longer", unavailable);
+            return List.of();
         }
     }
 

@@ -44,6 +44,11 @@ public record Transition(
         return kind == ChangeKind.ROUTED && !to.isEmpty();
     }
 
+    /** False if it is certain that no other alert has begun or ceased to suppress this one by it. */
+    public boolean mayBeSuppressionByAlert() {
+        return kind == ChangeKind.ROUTED && !recovery() && !reminder() && !has(Circumstance.Kind.SILENCED);
+    }
+
     /** Whether a person has withdrawn an acknowledgement or passed the alert on. */
     public boolean handsOn() {
         return cause == TransitionCause.COMMAND

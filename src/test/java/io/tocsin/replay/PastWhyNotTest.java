@@ -29,8 +29,10 @@ import io.tocsin.record.RecordingFolder;
 import io.tocsin.record.RecordingSettings;
 import io.tocsin.silence.Silence;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.store.History;
 import io.tocsin.store.Store;
 import io.tocsin.store.TestStores;
+import io.tocsin.tracking.Transition;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,12 +89,45 @@ class PastWhyNotTest {
             end
             """;
 
+    private static final String QUEUE_RULES = MonitorFixture.HEADER + """
+            rule "a queue is long"
+            when
+                $m : Metric(name == "queue", value > 10, $n : node)
+                exists Metric(name == "queue", fresh, node == $n)
+            then
+                insertLogical(Finding.of("queue_long", $m).warning("the queue is long"));
+            end
+            rule "a queue is the worst"
+            when
+                $m : Metric(name == "queue", value > 10, $own : value)
+                not Metric(name == "queue", value > $own)
+            then
+                insertLogical(Finding.of("queue_worst", $m).warning("no queue is longer"));
+            end
+            rule "a table is locked"
+            when
+                $m : Metric(name == "locks", value > 0)
+            then
+                insertLogical(Finding.of("locked", $m.node()).warning("a table is locked"));
+            end
+            rule "the queue of n02 is a consequence of a lock"
+            when
+                $cause : Alert(alertType == "locked")
+                $a : Alert(alertType == "queue_long", node == "n02")
+            then
+                insertLogical(new Consequence($a.id(), $cause.id()));
+            end
+            """;
+
+    private static RuleSet queues;
     private static RuleSet rules;
     private static RuleSet edited;
     private static List<String> asked;
 
     @TempDir
     Path folder;
+
+    private final Map<String, List<Transition>> histories = new HashMap<>();
 
     /** What the live monitor said. */
     private record Said(PastWhyNot.Question question, JsonObject answer) {}
@@ -115,6 +150,7 @@ class PastWhyNotTest {
         rules = RuleSet.of(texts);
         texts.put("own.drl", OWN_RULES.replace("mean > 2", "mean > 1.5").replace("value > 50", "value > 20"));
         edited = RuleSet.of(texts);
+        queues = RuleSet.of(Map.of("queues.drl", QUEUE_RULES));
         asked = rules.rules().stream().map(rule -> rule.ref().name()).toList();
     }
 
@@ -122,6 +158,7 @@ class PastWhyNotTest {
     static void close() {
         rules.close();
         edited.close();
+        queues.close();
     }
 
     static LongStream seeds() {
@@ -137,6 +174,7 @@ class PastWhyNotTest {
         return PastWhyNot.ask(
                 question,
                 new LocalRecording(in, null),
+                id -> histories.getOrDefault(id, List.of()),
                 inForce,
                 ZoneOffset.UTC,
                 new PastWhyNot.Limits(() -> {}, maxSeries, () -> false));
@@ -233,8 +271,16 @@ class PastWhyNotTest {
                 }
             }
             cluster.stop(BEGIN.plusSeconds(3600));
+            keepHistories(store);
         }
         return live;
+    }
+
+    private void keepHistories(Store store) {
+        History.Query all = new History.Query(null, null, null, null, null, null, 500);
+        store.history().alerts(all).alerts().stream()
+                .map(Alert::id)
+                .forEach(id -> histories.put(id, store.history().transitions(id)));
     }
 
     /** @param trouble 1: silent, 2: memory, 3: load, 4: a failing check; otherwise none */
@@ -393,6 +439,60 @@ class PastWhyNotTest {
                             .getString("says"))
                     .as("a metric that only the rules of that time read")
                     .contains("is 45, 5 short");
+        }
+    }
+
+    /**
+     * Forty scraped nodes have two series each that rules read, and one as a sign of life. The queues of n01 and n02 are long, and a lock on n03 is the cause for n02. A
+     * limit of series shows how much of the cluster a replay has held.
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a queue is long      | n01 | 5    | it holds: alert            | false
+            a queue is long      | n09 | 5    | is 1, 9 short              | false
+            a queue is long      | n02 | 1000 | consequence of locked n03  | false
+            a queue is long      | n02 | 100  | it holds: alert            | true
+            a queue is the worst | n01 | 100  | must match no Metric       | false
+            a queue is the worst | n02 | 100  | it holds                   | false
+            a queue is long      | nxx | 100  | n04, n05 and 35 more       | false
+            """)
+    void otherNodesAreReplayedOnlyAsFarAsTheAnswerDependsOnThem(
+            String rule, String node, int maxSeries, String says, boolean tooLarge) throws Exception {
+        Instant at = BEGIN.plusSeconds(765);
+        try (Store store = TestStores.sqlite(folder.resolve("data"));
+                RecordedCluster cluster = new RecordedCluster(settings(), store, null)) {
+            cluster.start(queues, BEGIN);
+            for (Instant now = BEGIN.plusSeconds(15); !now.isAfter(at); now = now.plusSeconds(15)) {
+                cluster.tick(now);
+                List<Telemetry> batch = new ArrayList<>();
+                for (int i = 1; i <= 40; i++) {
+                    batch.add(new Metric(scraped("n%02d".formatted(i), now), "raw", 1));
+                    batch.add(new Metric(scraped("n%02d".formatted(i), now), "queue", i <= 2 ? 20 * i : 1));
+                    batch.add(new Metric(scraped("n%02d".formatted(i), now), "locks", i == 3 ? 1 : 0));
+                }
+                cluster.put(batch, now);
+            }
+            String live = WhyNotService.explain(rule, node, cluster.monitor()).getString("says");
+            cluster.stop(at.plusSeconds(1));
+            keepHistories(store);
+
+            JsonObject past = ask(
+                            new PastWhyNot.Question(rule, node, RecordedCluster.NAME, at),
+                            settings(),
+                            queues,
+                            maxSeries)
+                    .getJsonObject("answer");
+
+            assertThat(past.getString("says")).contains(says);
+            if (tooLarge) {
+                assertThat(past.getJsonArray("notes"))
+                        .singleElement()
+                        .asString()
+                        .contains("too large");
+            } else {
+                assertThat(past.getJsonArray("notes")).isEmpty();
+                assertThat(past.getString("says")).isEqualTo(live);
+            }
         }
     }
 

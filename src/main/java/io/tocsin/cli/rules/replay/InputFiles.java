@@ -304,7 +304,7 @@ final class InputFiles {
                 header = part.header;
                 last = part;
                 reader = new RecordingFileReader(part.path);
-                reader.skipUnread(isRead);
+                reader.skipUnread((_, name) -> isRead.test(name));
             }
         }
 
