@@ -53,6 +53,7 @@ final class MemberAnnouncer implements MembershipListener, AutoCloseable {
     private final ScheduledExecutorService viewThread = thread("tocsin-members");
     private final ScheduledExecutorService writeThread = thread("tocsin-announce");
     private final String id;
+    private final boolean expectsOthers;
     private volatile Announcement announcement;
     private volatile View view = View.EMPTY;
     private Consumer<View> listener = any -> {};
@@ -69,6 +70,7 @@ final class MemberAnnouncer implements MembershipListener, AutoCloseable {
         this.clocks = clocks;
         this.clock = clock;
         this.table = new MemberTable(configuredMembers);
+        this.expectsOthers = !configuredMembers.nodes().isEmpty();
         this.id = hazelcast.getCluster().getLocalMember().getAttribute(ID);
     }
 
@@ -93,7 +95,7 @@ final class MemberAnnouncer implements MembershipListener, AutoCloseable {
                 updateSoon();
             }
         });
-        viewThread.scheduleWithFixedDelay(this::updateView, 0, UPDATE_MS, TimeUnit.MILLISECONDS);
+        viewThread.scheduleWithFixedDelay(this::updateUnlessAlone, 0, UPDATE_MS, TimeUnit.MILLISECONDS);
         writeThread.scheduleWithFixedDelay(this::refresh, 0, ANNOUNCE_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -171,6 +173,7 @@ final class MemberAnnouncer implements MembershipListener, AutoCloseable {
     }
 
     private void refresh() {
+        updateSoon();
         try {
             announcements.write(id, announcement);
             clocks.ask(view.members().stream().map(MemberView::place).toList());
@@ -199,6 +202,13 @@ final class MemberAnnouncer implements MembershipListener, AutoCloseable {
                 updatePending.set(false);
                 updateView();
             });
+        }
+    }
+
+    /** Time changes the view only where there are others to miss. Events and each repeated announcement update it in any case. */
+    private void updateUnlessAlone() {
+        if (expectsOthers || view.all().size() != 1 || announcement.state() != MemberState.READY) {
+            updateView();
         }
     }
 

@@ -173,6 +173,7 @@ public final class Membership {
             done.completeExceptionally(startFailure(e, refused));
             return;
         }
+        FuturePoll.slowDown(hazelcast);
         manager = new RepairingClusterManager(hazelcast);
         builder()
                 .withClusterManager(manager)
