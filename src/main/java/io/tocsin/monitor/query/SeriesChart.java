@@ -29,13 +29,14 @@ final class SeriesChart {
     private static final int MAX_LIMITS = 8;
     private static final int MAX_ALERTS = 8;
 
-    private final Map<String, JsonObject> limits = new TreeMap<>();
+    /** By the name of the rule, in their order. Nearly all charts have none, and share the empty map. */
+    private Map<String, JsonObject> limits = Map.of();
 
     /** The keys of the alerts that are or were about this series, the latest last. */
     private List<AlertKey> alerts = List.of();
 
     private final ChartFigures figures;
-    private final String keyHash;
+    private final long keyHash;
 
     /** A reading with the present labels. Its figure and times may be outdated. */
     private Reading latest;
@@ -69,16 +70,17 @@ final class SeriesChart {
      * then those that rules read. Uses a hash of the key, which may be too long for a URL.
      */
     String cursor() {
-        return (!limits.isEmpty() || !alerts.isEmpty() ? "0" : readByRules ? "1" : "2") + keyHash;
+        return (!limits.isEmpty() || !alerts.isEmpty() ? "0" : readByRules ? "1" : "2")
+                + HexFormat.of().toHexDigits(keyHash);
     }
 
-    private static String hash(String key) {
+    private static long hash(String key) {
         long hash = 0xcbf29ce484222325L;
         for (int i = 0; i < key.length(); i++) {
             hash = (hash ^ key.charAt(i)) * 0x100000001b3L;
         }
         hash = (hash ^ (hash >>> 32)) * 0xff51afd7ed558ccdL;
-        return HexFormat.of().toHexDigits(hash ^ (hash >>> 29));
+        return hash ^ (hash >>> 29);
     }
 
     /** Whether a reading has a figure that can be drawn. */
@@ -141,6 +143,7 @@ final class SeriesChart {
     void addLimit(ActiveFinding standing) {
         String rule = standing.rule().name();
         if (limits.size() < MAX_LIMITS || limits.containsKey(rule)) {
+            limits = limits.isEmpty() ? new TreeMap<>() : limits;
             limits.put(rule, limit(standing));
         }
     }
@@ -191,7 +194,7 @@ final class SeriesChart {
     }
 
     void clearLimits() {
-        limits.clear();
+        limits = Map.of();
     }
 
     Snapshot snapshot() {

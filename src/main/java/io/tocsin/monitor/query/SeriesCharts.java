@@ -37,7 +37,7 @@ final class SeriesCharts {
     /** In large clusters only every fourth sample looks for new series, which takes a scan of all readings. */
     private static final int SCAN_EVERY = 4;
 
-    /** After so many samples, series that were refused a chart try again in any case. */
+    /** After so many samples, series without a chart try again in any case. */
     private static final int RETRY_EVERY = 20;
 
     private static final int SMALL_CLUSTER = 5_000;
@@ -52,6 +52,10 @@ final class SeriesCharts {
 
     private long sample = -1;
     private long seriesWithoutChart;
+
+    /** The fresh series that had nothing to draw at the last scan, such as the health of a component. */
+    private long seriesWithoutFigure;
+
     private boolean scanIsDue;
     private long scans;
 
@@ -103,13 +107,15 @@ final class SeriesCharts {
         return charted;
     }
 
-    /** A large cluster is not scanned while each of its series has a chart or was refused one, and there is still no room. */
+    /** A large cluster is not scanned while each of its series has a chart, has no figure or was refused a chart, and there is still no room. */
     private boolean needsScan(int series, int charted) {
         if (series <= SMALL_CLUSTER) {
             return true;
         }
-        scanIsDue |= series != charted + seriesWithoutChart
-                || seriesWithoutChart > 0 && (limit.hasRoom(Rank.RAW) || sample % RETRY_EVERY == 0);
+        long uncharted = seriesWithoutChart + seriesWithoutFigure;
+        scanIsDue |= series != charted + uncharted
+                || seriesWithoutChart > 0 && limit.hasRoom(Rank.RAW)
+                || uncharted > 0 && sample % RETRY_EVERY == 0;
         return scanIsDue && sample % SCAN_EVERY == 0;
     }
 
@@ -117,7 +123,14 @@ final class SeriesCharts {
         scanIsDue = false;
         scans++;
         seriesWithoutChart = 0;
-        Consumer<Reading> add = one -> seriesWithoutChart += addChart(one, rank(one), lookup) ? 0 : 1;
+        seriesWithoutFigure = 0;
+        Consumer<Reading> add = one -> {
+            if (SeriesChart.hasFigure(one)) {
+                seriesWithoutChart += addChart(one, rank(one), lookup) ? 0 : 1;
+            } else if (one.fresh() && !charts.containsKey(one.key())) {
+                seriesWithoutFigure++;
+            }
+        };
         lookup.eachRead(add);
         lookup.eachUnread(add);
     }

@@ -1,10 +1,12 @@
 package io.tocsin.monitor.query;
 
+import static io.tocsin.monitor.SampleTelemetry.component;
 import static io.tocsin.monitor.SampleTelemetry.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Head;
+import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Metric;
 import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.SharedRulesFixture;
@@ -149,6 +151,7 @@ class SeriesChartsTest extends SharedRulesFixture {
                 IntStream.range(0, 6000)
                         .mapToObj(i -> scraped("n0", "raw_" + i))
                         .toArray(Metric[]::new));
+        fixture.put(0, component("n0", "without_figure", 0, HealthStatus.HEALTHY));
         for (int second = 1; second <= 41; second++) {
             charts.sample(fixture.monitor(), MonitorFixture.at(second));
         }
