@@ -1272,7 +1272,7 @@
                   <arguments>
                     <argument>-c</argument>
                     <argument>touch "$1.jar"
-sh src/package/archive-classes.sh "$0" "$1.jar" rules commands "${1%/*}" &amp;
+for each in rules commands; do sh src/package/archive-classes.sh "$0" "$1.jar" rules $each "${1%/*}" || exit; done &amp;
 sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; wait $!</argument>
                     <argument>${java.home}/bin/java</argument>
                     <argument>${project.build.directory}/${project.build.finalName}</argument>

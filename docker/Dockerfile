@@ -18,7 +18,7 @@ RUN mv /opt/tocsin-* /opt/tocsin \
  && runtime/bin/java -XX:TieredStopAtLevel=1 -cp lib/tocsin.jar io.tocsin.evaluate.engine.ShippedRuleModule rules /tmp/compiled \
  && jar --update --file lib/tocsin.jar -C /tmp/compiled io \
  && touch -d "@$(date +%s)" lib/tocsin.jar \
- && for each in run commands; do sh lib/archive-classes.sh runtime/bin/java /opt/tocsin/lib/tocsin.jar rules $each lib; done
+ && for each in run rules commands; do sh lib/archive-classes.sh runtime/bin/java /opt/tocsin/lib/tocsin.jar rules $each lib; done
 
 FROM debian:13-slim
 WORKDIR /opt/tocsin

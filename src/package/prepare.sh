@@ -14,9 +14,6 @@ bash src/package/client-files.sh "$target" "$version" "$target"
 "$java/bin/java" src/package/PortableJar.java "$target/tocsin.jar" "$out/lib/tocsin.jar"
 "$java/bin/java" src/package/PortableJar.java "$target/tocsin-bench.jar" "$out/lib/tocsin-bench.jar"
 
-# the launcher replaces the empty files by class data archives after the first start
-: >"$out/lib/run.jsa"
-: >"$out/lib/commands.jsa"
 cp src/package/archive-classes.sh src/package/make-runtime.sh "$out/lib"
 
 "$java/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "$target/tocsin.jar" completion bash >"$out/system/completion"

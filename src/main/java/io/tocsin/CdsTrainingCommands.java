@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
 
-/** Runs some short commands, so that the class data archive written at the end makes all of them fast. */
+/** Runs some short commands, while Java records the classes for an archive that makes all of them fast. */
 final class CdsTrainingCommands {
     private static final String ALERTS = """
             {"alerts":[{"id":"a-1","severity":"critical","state":"firing"}],"next_cursor":null}""";
@@ -30,12 +30,14 @@ final class CdsTrainingCommands {
 
     private CdsTrainingCommands() {}
 
-    /** {@code args}: the rules folder. */
+    /** {@code args}: the rules folder, and the name of the archive; only {@code rules} gets the commands that load rules. */
     public static void main(String[] args) throws IOException {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
         Terminal silent = new Terminal(nowhere, nowhere, Map.of(), false, false, 80, Clock.systemUTC(), null);
-        Cli.run(new String[] {"check", args[0]}, silent, Main.services());
-        tryPattern(args[0], silent);
+        if (args[1].equals("rules")) {
+            Cli.run(new String[] {"check", args[0]}, silent, Main.services());
+            tryPattern(args[0], silent);
+        }
         run("alerts", ALERTS, silent);
         run("report", REPORT, silent);
         System.exit(0);

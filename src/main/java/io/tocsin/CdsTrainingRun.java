@@ -4,7 +4,6 @@ import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
-import io.tocsin.evaluate.RuleSet;
 import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.files.TemporaryFolders;
 import io.vertx.core.Future;
@@ -21,27 +20,12 @@ import java.time.Clock;
 import java.util.Map;
 
 /**
- * Starts the appliance, sends one reading, compiles one rule and ends. The launcher runs it after a build with
- * {@code -XX:ArchiveClassesAtExit}, which writes the class data archive that makes later starts fast.
- * On loopback, in a temporary folder.
+ * Starts the appliance, sends one reading and ends, while Java records the classes for the archive that makes later starts fast.
+ * On loopback, in a temporary folder. It compiles no rule, as the compiler's classes would then stay in the memory of every site.
  */
 final class CdsTrainingRun {
     private static final String READING =
             "{\"type\":\"component_health\",\"node\":\"n\",\"component\":\"c\",\"status\":\"unhealthy\"}";
-
-    /** The shipped rules come compiled, so without this one the first edit would have to load all classes of the compiler. */
-    private static final String RULE = """
-            import io.tocsin.model.*;
-            import static io.tocsin.model.Rules.*;
-            rule "training"
-            when
-                $m : Metric(name in ("a", "b"), value * 2 > 1, $n : node)
-                not Source(node == $n, silent)
-                accumulate(Metric(node == $n, $v : value); $sum : sum($v); $sum > 1)
-            then
-                insertLogical(Finding.of("training", $m).info("at " + fig($sum)));
-            end
-            """;
 
     private CdsTrainingRun() {}
 
@@ -55,7 +39,6 @@ final class CdsTrainingRun {
             Deployments.await(ask(client, HttpMethod.POST, api.resolve("/api/v1/telemetry"), READING));
             Deployments.await(ask(client, HttpMethod.GET, api.resolve("/api/v1/alerts"), ""));
             Deployments.await(ask(client, HttpMethod.GET, api.resolve("/metrics"), ""));
-            RuleSet.of(Map.of("training.drl", RULE)).close();
         } catch (StartException fault) {
             fault.reasons().forEach(System.err::println);
             code = 1;

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Runs the packaged program. */
 public final class PackagedJar {
@@ -41,8 +40,9 @@ public final class PackagedJar {
 
     private static final Path COMPILED = PROJECT.resolve("target/compiled");
 
-    /** The commands that load the rule engine, whose classes are in the larger archive. */
-    private static final Set<String> WITH_ENGINE = Set.of("run", "replay", "test", "check");
+    /** The class archives of the commands that load the rule engine. */
+    private static final Map<String, String> ARCHIVES =
+            Map.of("run", "run.aot", "replay", "rules.aot", "test", "rules.aot", "check", "rules.aot");
 
     private PackagedJar() {}
 
@@ -70,10 +70,10 @@ public final class PackagedJar {
         command.add("-Dtocsin.compiled=" + COMPILED);
         command.addAll(flags);
         // only -Pall starts enough processes to gain by writing the archives
-        File archive = JAR.resolveSibling(WITH_ENGINE.contains(words.get(0)) ? "run.jsa" : "commands.jsa")
+        File archive = JAR.resolveSibling(ARCHIVES.getOrDefault(words.get(0), "commands.aot"))
                 .toFile();
         if (jar.equals(JAR) && archive.lastModified() > JAR.toFile().lastModified()) {
-            command.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
+            command.addAll(List.of("-XX:AOTCache=" + archive, "-Xlog:aot=off"));
         }
         command.addAll(List.of("-jar", jar.toString()));
         command.addAll(words);

@@ -188,8 +188,7 @@ public final class BenchContext {
                 "-XX:MaxInlineLevel=6",
                 "-XX:InlineSmallCode=800",
                 "-XX:+ExitOnOutOfMemoryError",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-Xshare:auto");
+                "--sun-misc-unsafe-memory-access=allow");
 
         /** The further flags of a version's launcher, one a line. Earlier versions have no such file. */
         private static final String OWN_FLAGS = "io/tocsin/bench/process/launcher-flags.txt";
@@ -268,10 +267,20 @@ public final class BenchContext {
         }
 
         private static List<String> program(Path jar) {
-            // Java ignores a missing archive
-            Path archive = jar.resolveSibling("run.jsa");
+            Path archive = jar.resolveSibling("run.aot");
+            // Java would run the classes of an archive that is older than the jar
+            if (archive.toFile().lastModified() > jar.toFile().lastModified()) {
+                return List.of(
+                        "-XX:AOTCache=" + archive,
+                        "-Xlog:aot=off",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:ArchiveRelocationMode=0",
+                        "-jar",
+                        jar.toString());
+            }
+            // that of an earlier version; Java ignores it if it is missing
             return List.of(
-                    "-XX:SharedArchiveFile=" + archive,
+                    "-XX:SharedArchiveFile=" + jar.resolveSibling("run.jsa"),
                     "-Xlog:cds=off",
                     "-Xlog:cds+dynamic=off",
                     "-jar",

@@ -149,47 +149,91 @@ class LauncherTerminalTest {
         assertThat(command("--help").out()).contains(folder.relativize(former) + "\n--help\n");
     }
 
-    /** This Tocsin runs until both archives are there, and they can be prepared only once it is up. */
+    /** Installs the real archiver, and a Java that writes the output of a command as its archives. */
+    private void archiver(String place, String content, String run) throws IOException {
+        Path scripts = folder.resolve("lib");
+        jar(place);
+        if (!place.equals("lib")) {
+            sources(0);
+            Files.writeString(folder.resolve(".build/newest"), "20260101-000000-1\n");
+            scripts = Files.createDirectories(folder.resolve("src/package"));
+        }
+        Files.copy(
+                PackagedJar.PROJECT.resolve("src/package/archive-classes.sh"), scripts.resolve("archive-classes.sh"));
+        Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
+        script(folder.resolve("jdk/bin/java"), """
+                case $* in
+                  *AOTMode=record*) ;;
+                  *AOTMode=create*) for last; do :; done; { %s; } >"${last#*=}" ;;
+                  *) echo "$@"; %s ;;
+                esac""".formatted(content, run));
+    }
+
+    private String shell(String command) {
+        PackagedJar.Result result = PackagedJar.finish(
+                folder, Map.of("JAVA_HOME", folder.resolve("jdk").toString()), List.of("sh", "-ec", command));
+        assertThat(result.code()).as(result.all()).isZero();
+        return result.out();
+    }
+
+    /** This Tocsin runs until the last archive is there, and they can be prepared only once it is up. */
     @ParameterizedTest
     @ValueSource(strings = {"lib", ".build/20260101-000000-1"})
     void classArchivesArePreparedAfterTheStartAtALowPriority(String place) throws IOException {
-        Path jar = jar(place);
-        Files.setLastModifiedTime(jar, FileTime.fromMillis(1000));
-        Path archiver = jar.resolveSibling("archive-classes.sh");
-        if (place.equals("lib")) {
-            Files.createFile(jar.resolveSibling("run.jsa"));
-        } else {
-            sources(0);
-            Files.writeString(folder.resolve(".build/newest"), "20260101-000000-1\n");
-            archiver = Files.createDirectories(folder.resolve("src/package")).resolve("archive-classes.sh");
-        }
-        script(archiver, "[ -e up ] && nice >\"$5/$4.jsa\"");
+        archiver(
+                place,
+                "[ -e up ] && nice",
+                ": >up; until [ -s " + place + "/commands.aot.stamp ]; do /bin/sleep 0.05; done");
         script(
                 Files.createDirectories(folder.resolve("bin")).resolve("sleep"),
                 "until [ -e up ]; do /bin/sleep 0.05; done");
-        script(
-                folder.resolve("jdk/bin/java"),
-                "echo \"$@\"; : >up; until [ -s " + place + "/commands.jsa ]; do /bin/sleep 0.05; done");
 
-        assertThat(run().out()).doesNotContain("SharedArchiveFile");
-        assertThat(jar.resolveSibling("run.jsa")).hasContent("19");
-        assertThat(run().out()).contains(place + "/run.jsa");
+        assertThat(run().out()).doesNotContain("AOTCache");
+        assertThat(folder.resolve(place + "/run.aot")).hasContent("19");
+        assertThat(run().out()).contains(place + "/run.aot");
+        assertThat(command("check").out()).contains(place + "/rules.aot");
+        assertThat(command("alerts").out()).contains(place + "/commands.aot");
     }
 
-    /** This Java writes into the archive how readily Linux would end it. */
+    /** Java would run outdated classes with such an archive, or crash, or start slowly for ever. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "touch -t 202001010000 lib/tocsin.jar",
+                "cp -p lib/tocsin.jar former; echo more >>lib/tocsin.jar; touch -r former lib/tocsin.jar",
+                "echo 'JAVA_VERSION=\"25.0.2\"' >jdk/release",
+                "echo CLASSES >lib/commands.aot",
+                "mkdir copy; cp -a tocsin lib copy; cd copy"
+            })
+    void classArchiveThatNoLongerFitsIsLeftOutUntilItIsWrittenAnew(String change) throws IOException {
+        archiver("lib", "echo classes", ":");
+        assertThat(shell("./tocsin rules compile >/dev/null; ./tocsin alerts")).contains("lib/commands.aot");
+
+        assertThat(shell(change + "; ./tocsin alerts; ./tocsin rules compile >/dev/null; ./tocsin alerts")
+                        .lines())
+                .satisfiesExactly(
+                        before -> assertThat(before).doesNotContain("AOTCache"),
+                        after -> assertThat(after).contains("lib/commands.aot"));
+    }
+
+    /** Java would refuse to start with both. */
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xshare:off", "-XX:SharedArchiveFile=own.jsa", "@options"})
+    void classArchiveGivesWayToTheOptionsOfTheUser(String option) throws IOException {
+        archiver("lib", "echo classes", ":");
+        assertThat(shell("./tocsin rules compile >/dev/null; TOCSIN_JAVA_OPTS=" + option + " ./tocsin alerts"))
+                .contains(option)
+                .doesNotContain("AOTCache");
+    }
+
     @Test
     void javaThatWritesAnArchiveIsEndedFirstWhenMemoryIsShort() throws IOException {
         assumeTrue(Files.isWritable(Path.of("/proc/self/oom_score_adj")), "only Linux has this setting");
-        script(
-                folder.resolve("jdk/bin/java"),
-                "for word; do case $word in *AtExit=*) cat /proc/self/oom_score_adj >\"${word#*=}\";; esac; done");
-        String archiver =
-                PackagedJar.PROJECT.resolve("src/package/archive-classes.sh").toString();
+        archiver("lib", "cat /proc/self/oom_score_adj", ":");
 
-        PackagedJar.finish(
-                folder, Map.of(), List.of("sh", archiver, "jdk/bin/java", "target/tocsin.jar", "rules", "run", "."));
+        shell("./tocsin rules compile");
 
-        assertThat(folder.resolve("run.jsa")).hasContent("1000");
+        assertThat(folder.resolve("lib/run.aot")).hasContent("1000");
     }
 
     @Test
