@@ -131,7 +131,7 @@ public final class RuleCompiler {
                 .flatMap(DeclaredTypes::importedBy)
                 .distinct()
                 .forEach(fact -> RuleModule.addFact(fact, built.getMemoryFileSystem()));
-        return new Output(new RuleModule(index, built.getMemoryFileSystem()), List.of());
+        return new Output(RuleModule.of(index, built.getMemoryFileSystem()), List.of());
     }
 
     /** Drools' threads would add the classes of {@link #OWN_AGGREGATE}s to one list without a lock, and lose one now and then. */

@@ -16,6 +16,7 @@ import org.drools.compiler.kproject.models.KieBaseModelImpl;
 import org.drools.model.Model;
 import org.drools.model.Rule;
 import org.drools.modelcompiler.CanonicalKieModule;
+import org.drools.util.PortablePath;
 import org.drools.wiring.api.classloader.ProjectClassLoader;
 import org.kie.api.KieServices;
 import org.kie.api.builder.model.KieModuleModel;
@@ -33,16 +34,28 @@ final class RuleModule {
     /** Whether a caller has got the models that Drools keeps in the module. */
     private boolean modelsTaken;
 
-    RuleModule(ModuleIndex index, MemoryFileSystem files) {
+    private RuleModule(ModuleIndex index, MemoryFileSystem files) {
         this.index = index;
         KieModuleModel model = KieServices.get().newKieModuleModel();
         KieBuilderImpl.setDefaultsforEmptyKieModule(model);
         module = new CanonicalKieModule(new MemoryKieModule(RuleCompiler.id(index), model, files));
         KieModuleKieProject project = new KieModuleKieProject(module, RuleCompiler.parent());
         project.init();
-        ProjectClassLoader loader = (ProjectClassLoader) project.getClassLoader();
-        module.setModuleClassLoader(loader);
-        correctComparisons(loader);
+        module.setModuleClassLoader((ProjectClassLoader) project.getClassLoader());
+    }
+
+    /** Of what Drools has just compiled. Its comparisons are corrected in the files, so a module that is read again has them already. */
+    static RuleModule of(ModuleIndex index, MemoryFileSystem files) {
+        for (PortablePath file : List.copyOf(files.getFilePaths())) {
+            if (file.asString().endsWith(".class")) {
+                byte[] compiled = files.getBytes(file);
+                byte[] corrected = ValueEquality.in(NumericComparisons.in(compiled));
+                if (corrected != compiled) {
+                    files.write(file, corrected, true);
+                }
+            }
+        }
+        return new RuleModule(index, files);
     }
 
     /**
@@ -73,17 +86,6 @@ final class RuleModule {
      */
     static void addFact(Class<?> fact, MemoryFileSystem files) {
         files.write(FACTS + fact.getName(), FactClasses.LOADER.classFile(fact), true);
-    }
-
-    /** Runs before any class of the rules is loaded. */
-    private void correctComparisons(ProjectClassLoader loader) {
-        module.getClassesMap().forEach((file, compiled) -> {
-            byte[] corrected = ValueEquality.in(NumericComparisons.in(compiled));
-            if (corrected != compiled) {
-                String name = file.substring(0, file.length() - ".class".length());
-                loader.storeClass(name.replace('/', '.'), file, corrected);
-            }
-        });
     }
 
     ModuleIndex index() {
