@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.rules;
 
+import java.lang.ref.SoftReference;
 import io.tocsin.evaluate.parse.DrlText;
 import io.tocsin.evaluate.parse.FactGraph;
 import io.tocsin.evaluate.parse.RuleFile;
@@ -19,6 +20,9 @@ import java.util.function.Function;
  */
 final class ParsedDrl {
     private static final SharedByText<ParsedDrl> SHARED = new SharedByText<>();
+
+    /** The rules in force may never have been parsed, so this spares the edit after a refused one from parsing all files again. */
+    private static SoftReference<ParsedDrl> latestFolder = new SoftReference<>(null);
 
     private final Map<String, DrlText> written = new TreeMap<>();
     private final Map<String, RuleFile> files = new TreeMap<>();
@@ -56,7 +60,17 @@ final class ParsedDrl {
      * @param checked gives the summary with a {@linkplain FileKeys key}, so that its file need not be checked again; else null
      */
     static ParsedDrl of(Map<String, String> texts, Function<String, FileSummary> checked) {
-        return SHARED.add(texts, new ParsedDrl(texts, SHARED.nearest(texts).orElse(null), checked));
+        ParsedDrl parsed = new ParsedDrl(texts, SHARED.nearest(texts).orElse(null), checked);
+        keepIfFolder(parsed);
+        return SHARED.add(texts, parsed);
+    }
+
+    /** A single rule, such as that of a row, does not displace a folder. */
+    private static synchronized void keepIfFolder(ParsedDrl parsed) {
+        ParsedDrl kept = latestFolder.get();
+        if (kept == null || 2 * parsed.files.size() >= kept.files.size()) {
+            latestFolder = new SoftReference<>(parsed);
+        }
     }
 
     Map<String, RuleFile> byName() {
