@@ -1,6 +1,5 @@
 package io.tocsin.evaluate.rules;
 
-import java.lang.ref.SoftReference;
 import io.tocsin.evaluate.parse.DrlText;
 import io.tocsin.evaluate.parse.FactGraph;
 import io.tocsin.evaluate.parse.RuleFile;
@@ -9,6 +8,7 @@ import io.tocsin.evaluate.parse.RuleFunctions;
 import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.SharedByText;
+import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

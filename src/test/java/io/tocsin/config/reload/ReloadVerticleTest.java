@@ -641,6 +641,25 @@ class ReloadVerticleTest {
     }
 
     @Test
+    void editOfRoutesWaitsOnlyForTheSitesOwnScenarios() throws Exception {
+        for (var shipped : RuleReload.shippedFiles().entrySet()) {
+            write(shipped.getKey(), shipped.getValue());
+        }
+        List<String> all = List.of("routing/slack.scenario.yaml", "site/shop.scenario.yaml");
+        List<List<String>> runs = new CopyOnWriteArrayList<>();
+        deployWithTable((checked, folder, files, giveWay) -> {
+            runs.add(files.apply(all));
+            return RuleSetCheck.Result.NONE;
+        });
+
+        write("routing/teams.csv", table("chat"));
+
+        assertThat(ask(false).document().getBoolean("scenarios_pending")).isTrue();
+        Eventually.await().until(() -> runs.size() == 2);
+        assertThat(runs).containsExactly(List.of("site/shop.scenario.yaml"), all);
+    }
+
+    @Test
     void halfATableThatIsCompletedDuringItsCheckNeverReachesTheLanes() throws Exception {
         List<Integer> checkedRows = new CopyOnWriteArrayList<>();
         deployWithTable((checked, folder, files, giveWay) -> {
