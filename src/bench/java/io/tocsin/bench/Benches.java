@@ -18,6 +18,7 @@ import java.util.Set;
  * @param storm very many alerts at once
  * @param growth cost by number of series, rules, alerts, clusters and lanes
  * @param idle memory and CPU of a small installation without alerts
+ * @param features time of each feature on a small and a large site
  */
 public record Benches(
         Bench<Engine> engine,
@@ -26,7 +27,8 @@ public record Benches(
         Bench<Latency> latency,
         Bench<Storm> storm,
         Bench<Growth> growth,
-        Bench<Idle> idle) {
+        Bench<Idle> idle,
+        Bench<Features> features) {
 
     /** One bench; {@code P} is what its options set. */
     @FunctionalInterface
@@ -41,6 +43,16 @@ public record Benches(
          */
         int run(P plan, Terminal terminal, ProductServices.OutputOptions output) throws Exception;
     }
+
+    /**
+     * Options of {@code bench features}.
+     *
+     * @param servers those of the small site
+     * @param only parts of the names of the features to time; empty for all
+     * @param launcher that of the installation to measure
+     * @param other that of another installation to measure in turn; null for none
+     */
+    public record Features(int servers, List<String> only, Path launcher, Path other) {}
 
     /** A measurement of the rule engine. */
     public enum EnginePart {

@@ -3,6 +3,7 @@ package io.tocsin.bench.command;
 import io.tocsin.bench.Benches;
 import io.tocsin.bench.EngineBench;
 import io.tocsin.bench.GrowthBench;
+import io.tocsin.bench.load.FeatureBench;
 import io.tocsin.bench.load.IdleBench;
 import io.tocsin.bench.load.IngestBench;
 import io.tocsin.bench.load.LatencyBench;
@@ -25,7 +26,8 @@ public final class BenchCommands implements CommandProvider {
                 LatencyBench::run,
                 StormBench::run,
                 GrowthBench::run,
-                IdleBench::run));
+                IdleBench::run,
+                FeatureBench::run));
     }
 
     /** With other benches, for tests of the options. */
@@ -42,6 +44,7 @@ public final class BenchCommands implements CommandProvider {
                 .addSubcommand(new BenchStormCommand(terminal, benches.storm()))
                 .addSubcommand(new BenchGrowthCommand(terminal, benches.growth()))
                 .addSubcommand(new BenchIdleCommand(terminal, benches.idle()))
+                .addSubcommand(new BenchFeaturesCommand(terminal, benches.features()))
                 .addSubcommand(new BenchClusterCommand(terminal, benches.cluster()));
     }
 }

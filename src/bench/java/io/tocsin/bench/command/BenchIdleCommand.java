@@ -97,7 +97,7 @@ final class BenchIdleCommand implements Callable<Integer> {
         BenchOptions.within("--servers", servers, 1, MAX_SERVERS);
         BenchOptions.within("--outage", outage, 0, servers);
         evaluateEvery.forEach(every -> BenchOptions.within("--evaluate", every, 1, 60));
-        BenchOptions.otherJar(other);
+        BenchOptions.file("--other", other);
         return idle.run(
                 new Benches.Idle(after, seconds, other, servers, outage, List.copyOf(evaluateEvery), faults),
                 terminal,

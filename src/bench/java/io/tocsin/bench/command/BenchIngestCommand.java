@@ -83,7 +83,7 @@ final class BenchIngestCommand implements Callable<Integer> {
         BenchOptions.within("--seconds", seconds, 1, MAX_SECONDS);
         BenchOptions.within("--series", series, 1, MAX_SERIES);
         BenchOptions.within("--every", every, 1, MAX_INTERVAL);
-        BenchOptions.otherJar(other);
+        BenchOptions.file("--other", other);
         Benches.Ingest plan =
                 new Benches.Ingest(seconds, series, BenchOptions.only(only, Benches.Form.class), every, other);
         return ingest.run(plan, terminal, output.options(terminal));

@@ -49,7 +49,7 @@ final class BenchLatencyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         BenchOptions.within("--alerts", alerts, 1, MAX_ALERTS);
-        BenchOptions.otherJar(other);
+        BenchOptions.file("--other", other);
         return latency.run(new Benches.Latency(alerts, other), terminal, output.options(terminal));
     }
 }

@@ -22,10 +22,10 @@ final class BenchOptions {
         }
     }
 
-    /** Ends the command if {@code --other} names no file. */
-    static void otherJar(Path other) {
-        if (other != null && !Files.isRegularFile(other)) {
-            throw Exit.failure("--other " + Text.clean(other.toString()) + ": no such file");
+    /** Ends the command if an option is given and names no file. */
+    static void file(String option, Path file) {
+        if (file != null && !Files.isRegularFile(file)) {
+            throw Exit.failure(option + " " + Text.clean(file.toString()) + ": no such file");
         }
     }
 

@@ -75,7 +75,7 @@ final class BenchStormCommand implements Callable<Integer> {
             BenchOptions.within("--alerts", alerts, 1, MAX_ALERTS);
         }
         BenchOptions.within("--rounds", rounds, 1, MAX_ROUNDS);
-        BenchOptions.otherJar(other);
+        BenchOptions.file("--other", other);
         Benches.Storm plan = new Benches.Storm(
                 BenchOptions.only(only, Benches.StormPart.class),
                 alerts == null ? RATE_ALERTS : alerts,

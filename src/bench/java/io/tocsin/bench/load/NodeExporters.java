@@ -139,6 +139,11 @@ final class NodeExporters implements AutoCloseable {
         deadPorts.clear();
     }
 
+    /** Ends the servers before {@code vertx} does. */
+    void stop() {
+        servers.forEach(server -> server.close().await());
+    }
+
     /** Frees the ports of the dead servers. */
     @Override
     public void close() throws IOException {

@@ -35,7 +35,7 @@ public final class Waits {
     }
 
     /** Waits until a process has ended; false if it has not within {@code max}. */
-    static boolean ends(Process process, Duration max) {
+    public static boolean ends(Process process, Duration max) {
         try {
             return process.waitFor(max.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException ended) {

@@ -87,13 +87,22 @@ class BenchCommandsTest {
         assertThat(refused("latency", "--other", "none.jar")).contains("--other none.jar: no such file");
         assertThat(refused("idle", "--other", "none.jar")).contains("--other none.jar: no such file");
         assertThat(refused("idle", "--servers", "200", "--outage", "201")).contains("--outage 201: allowed: 0 to 200");
+        assertThat(refused("features", "--launcher", "none")).contains("--launcher none: no such file");
+        assertThat(refused("features", "--servers", "101")).contains("--servers 101: allowed: 10 to 100");
         assertThat(refused("idle", "--after", "0")).contains("--after 0: allowed: 1 to");
         assertThat(refused("ingest", "--only", "xml")).contains("--only xml: allowed: ndjson, array, single");
     }
 
     private void measure(String... words) {
         BenchCommands commands = new BenchCommands(new Benches(
-                this::record, this::record, this::record, this::record, this::record, this::record, this::record));
+                this::record,
+                this::record,
+                this::record,
+                this::record,
+                this::record,
+                this::record,
+                this::record,
+                this::record));
         assertThat(commands.bench(terminal).execute(words)).isZero();
     }
 
