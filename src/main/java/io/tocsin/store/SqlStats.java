@@ -17,8 +17,9 @@ final class SqlStats {
 
     private static final String WITHOUT_RULES =
             "SELECT " + Rows.ALERT + ", acknowledged_at, resolved_at, fired_at" + FIRED + " AND fired_by IS NULL";
-    private static final String NOTIFICATIONS = "SELECT receiver, state, COUNT(*), SUM(spared) FROM notification"
-            + " WHERE alert_id IN (SELECT id" + FIRED + ") GROUP BY receiver, state";
+    private static final String NOTIFICATIONS = """
+            SELECT receiver, notification.state, COUNT(*), SUM(spared) FROM alert JOIN notification ON alert_id = id
+            WHERE fired_at >= ? AND fired_at < ? GROUP BY receiver, notification.state""";
 
     private final ReadPool reader;
     private final Rows rows;

@@ -210,9 +210,11 @@ public final class PagingReport implements StatusReport {
                 counts.putIfAbsent(Map.of("cluster", cluster), 0);
             }
         });
+        Map<Map<String, String>, String> texts = new HashMap<>();
+        counts.keySet().forEach(set -> texts.put(set, String.join(" ", PagingVerdict.words(set))));
         return counts.keySet().stream()
                 .sorted(Comparator.comparing((Map<String, String> set) -> -counts.get(set))
-                        .thenComparing(set -> String.join(" ", PagingVerdict.words(set))))
+                        .thenComparing(texts::get))
                 .toList();
     }
 
