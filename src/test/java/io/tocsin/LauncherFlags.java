@@ -28,7 +28,7 @@ public final class LauncherFlags {
 
     /** Those of {@code run} with the collector {@code g1} or {@code serial}. */
     public static List<String> ofRun(String collector) {
-        return Stream.concat(of("run").stream(), find("(?m)^" + collector + "_flags=(.*)").stream())
+        return Stream.concat(of("run").stream(), find("(?m)^" + collector + "_flags='([^']*)").stream())
                 .toList();
     }
 

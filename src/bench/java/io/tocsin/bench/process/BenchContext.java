@@ -196,6 +196,9 @@ public final class BenchContext {
         /** The flags with which a version's launcher starts a small site. Versions that always use G1 have no such file. */
         private static final String SMALL_SITE_FLAGS = "io/tocsin/bench/process/small-site-flags.txt";
 
+        /** Says whether Linux gives large pages on request, which is when the launcher asks for them. */
+        private static final Path LARGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+
         private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use(G1|Serial|Parallel|Z|Shenandoah)GC");
 
         private final String options;
@@ -216,6 +219,9 @@ public final class BenchContext {
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(FLAGS);
             command.addAll(ownFlags(jar, OWN_FLAGS));
+            if (!Files.isReadable(LARGE_PAGES) || !Files.readString(LARGE_PAGES).contains("[madvise]")) {
+                command.remove("-XX:+UseTransparentHugePages");
+            }
             List<String> added = Stream.concat(flags.stream(), Arrays.stream(options.split("\\s+")))
                     .filter(word -> !word.isEmpty())
                     .toList();

@@ -50,7 +50,8 @@ final class HeapShrinker {
     /** G1 marks all objects again and again in a heap that is fuller than {@link #MARK_AT}, so it is left this much emptier. */
     private static final int MARGIN_PERCENT = 5;
 
-    private static final int SERIAL_FREE_PERCENT = 30;
+    /** A quiet site adds hardly anything to the old objects, as its readings are replaced while they are young. */
+    private static final int SERIAL_FREE_PERCENT = 10;
 
     private static final String G1 = "UseG1GC";
     private static final String MARK_AT = "InitiatingHeapOccupancyPercent";
