@@ -111,7 +111,6 @@ class ArchitectureTest {
             "monitor.escalation",
             "monitor.evidence",
             "monitor.plan",
-            "monitor.paging",
             "monitor.earlier",
             "monitor.alert");
 
@@ -249,7 +248,6 @@ class ArchitectureTest {
             monitor.earlier  | model monitor.alert tracking display   |                                         | old alerts are converted by pure functions
             monitor.outage   | model evaluate.. silence monitor.alert monitor.registry monitor.coverage tracking sources labels |                        | outages are found from alerts, which only rules and lifecycle change
             monitor.plan     | model oncall store.outbox tracking sources display recipients |                                         | who is told of a change is decided without SQL, threads and clock
-            monitor.paging   | model evaluate.routes                  |                                         | how many messages it takes is decided without SQL, threads and clock
             monitor.simulate | model bus platform.json evaluate.. oncall silence monitor monitor.registry monitor.teams monitor.notifications store store.outbox tracking sources labels platform.time | io.vertx.core.json           | runs monitors off line: no clock, no bus, no disk
             collect..        | model bus platform.. serve connect membership store store.kept sources display labels | io.vertx.. io.micrometer.. io.netty.. com.. oshi.. javax.. org.htmlunit.cyberneko.. org.xml.sax.. | a source knows neither rules nor receivers
             """)
@@ -592,7 +590,6 @@ class ArchitectureTest {
         String neighbours = "a part of the monitor names each part that it uses, so that it can fetch no other";
         Map<String, String> reasons = Map.ofEntries(
                 Map.entry("MonitorParts", "builds the parts of a monitor from all that it starts with"),
-                Map.entry("AlertFacts", "all that paging knows of an alert, each read by name"),
                 Map.entry("AlertDeadlines", neighbours),
                 Map.entry("AlertEscalator", neighbours),
                 Map.entry("AlertNotifications", neighbours),

@@ -509,11 +509,6 @@ public final class ClusterMonitor implements AutoCloseable {
         return alerts;
     }
 
-    /** The findings and readings behind its alerts. */
-    public AlertEvidence evidence() {
-        return parts.evidence;
-    }
-
     /** Where the open alerts go, at present and next. */
     public AlertRouting routing() {
         return parts.routing;

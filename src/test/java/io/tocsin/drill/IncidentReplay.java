@@ -12,14 +12,10 @@ import io.tocsin.model.Head;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.TelemetrySettings;
-import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.notifications.OutputSettings;
 import io.tocsin.monitor.port.Command;
-import io.tocsin.monitor.registry.Step;
 import io.tocsin.monitor.simulate.ClusterSimulator;
-import io.tocsin.monitor.simulate.Delivery;
 import io.tocsin.monitor.simulate.SimulatedOutbox;
-import io.tocsin.monitor.trial.TrialCore;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.silence.SilenceIndex;
@@ -47,17 +43,11 @@ final class IncidentReplay implements AutoCloseable {
     private final MonitorSettings settings;
     private final ClusterSimulator cluster;
     private final SimulatedOutbox outbox;
-
-    /** Null if the monitor's own notifications are played. */
-    private final TrialCore trial;
-
     private int answered;
 
-    /** @param ownClocks whether a {@link TrialCore} pages */
-    IncidentReplay(RuleSet rules, SiteReceivers receivers, boolean ownClocks) {
+    IncidentReplay(RuleSet rules, SiteReceivers receivers) {
         settings = monitorSettings(receivers.settings);
         cluster = new ClusterSimulator(rules);
-        trial = ownClocks ? new TrialCore(cluster::monitor, OrdinaryIncident.START) : null;
         inbox = receivers.new Inbox();
         outbox = new SimulatedOutbox(inbox::send);
     }
@@ -93,7 +83,9 @@ final class IncidentReplay implements AutoCloseable {
                         phase.from(), phase.story() + (phase.written() == null ? "" : " (written, not recorded)")));
         cluster.open(settings, OrdinaryIncident.START);
         readings.forEach((now, batch) -> {
-            for (Instant due = nextDue(); due != null && due.isBefore(now); due = nextDue()) {
+            for (Instant due = cluster.monitor().nextDue();
+                    due != null && due.isBefore(now);
+                    due = cluster.monitor().nextDue()) {
                 cluster.monitor().advance(due);
                 commit(due);
             }
@@ -112,10 +104,6 @@ final class IncidentReplay implements AutoCloseable {
         assertThat(cluster.faults()).isEmpty();
     }
 
-    private Instant nextDue() {
-        return Deadlines.earliest(cluster.monitor().nextDue(), trial == null ? null : trial.nextDue());
-    }
-
     void tell(Instant at, String what) {
         story.merge(at, what, (first, second) -> first + " " + second);
     }
@@ -126,31 +114,28 @@ final class IncidentReplay implements AutoCloseable {
                 && message.about().stream().anyMatch(ChangeFilter::asks)) {
             tell(now, "The person on call presses Acknowledge.");
             for (Notification one : message.about()) {
-                Command ack = new Command.Acknowledge(
-                        one.alertId(), "oncall", "", null, null, false, one.receiver(), false, now, one.createdAt());
-                if (trial == null) {
-                    cluster.monitor().execute(ack, now);
-                } else {
-                    trial.execute(ack);
-                }
+                cluster.monitor()
+                        .execute(
+                                new Command.Acknowledge(
+                                        one.alertId(),
+                                        "oncall",
+                                        "",
+                                        null,
+                                        null,
+                                        false,
+                                        one.receiver(),
+                                        false,
+                                        now,
+                                        one.createdAt()),
+                                now);
                 commit(now);
             }
         }
     }
 
     private void commit(Instant now) {
-        Step step = cluster.commit();
-        if (trial == null) {
-            outbox.commit(step, settings.outputs(), now);
-            outbox.advance(now);
-            return;
-        }
-        List<Delivery> decided = trial.decide().stream()
-                .map(one -> new Delivery(one, now, false))
-                .toList();
-        if (!decided.isEmpty()) {
-            inbox.send(decided);
-        }
+        outbox.commit(cluster.commit(), settings.outputs(), now);
+        outbox.advance(now);
     }
 
     /** The story and the messages, with minutes and seconds since the fault. A text that a service shares with the one before stands once. */

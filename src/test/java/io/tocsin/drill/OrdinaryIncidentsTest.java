@@ -123,7 +123,7 @@ class OrdinaryIncidentsTest {
             Way way,
             NavigableMap<Instant, List<Telemetry>> collected,
             Map<Instant, String> story) {
-        try (IncidentReplay replay = new IncidentReplay(rules, receivers, false)) {
+        try (IncidentReplay replay = new IncidentReplay(rules, receivers)) {
             replay.play(incident, collected, way == Way.ACKNOWLEDGED);
             story.forEach(replay::tell);
             List<Message> all = replay.inbox.messages;

@@ -32,14 +32,7 @@ final class Acknowledgements {
                 any -> mayBeAnswered(alert, at)
                         || mayBePaused(alert, at)
                         || mayBeSilencedWithServers(alert, at)
-                        || mayBeAnsweredInItsGroup(alert, at)
-                        || manual.transcript.ownClocks && mayBeAnsweredWithItsCertainCause(alert, at));
-    }
-
-    /** Where no team escalates as such, whoever takes on their own dead server takes on the programs on it, under any title. */
-    private boolean mayBeAnsweredWithItsCertainCause(History alert, int at) {
-        return manual.causes(alert, at).stream()
-                .anyMatch(cause -> !Manual.standsForServers(cause) && mayBeAnswered(cause, at));
+                        || mayBeAnsweredInItsGroup(alert, at));
     }
 
     /** The button on a message about several servers also covers their return. */

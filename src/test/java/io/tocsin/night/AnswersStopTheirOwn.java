@@ -191,9 +191,8 @@ final class AnswersStopTheirOwn implements Invariant {
                             || route.shippedSteps()
                             || call.at() >= route.hours().from())
                     && call.calls()
-                    && (manual.mayServe(call, name) || standsInForAWarning(manual, call, name, alert, route))
+                    && (manual.wentTo(call, name) || standsInForAWarning(manual, call, name, alert, route))
                     && (episode.contains(call.alert())
-                            || manual.mayPayFor(call, alert)
                             || manual.mayCause(call.alert(), alert) && call.alert().endedAt > episode.get(0).firedAt
                             || Exemptions.withStandIns(manual, alert, Math.max(call.at(), alert.firedAt)).stream()
                                             .anyMatch(one -> manual.mayShareAFault(call.alert(), one))

@@ -53,20 +53,6 @@ final class Dispatcher {
         simulated.add(planned);
     }
 
-    /** Delivers a notification without the outbox, unless the receiver refuses it. */
-    void sendAtOnce(Notification one) {
-        Instant now = one.createdAt();
-        boolean refuses = night.refuses(receiver, night.second(now));
-        if (refuses) {
-            transcript.refusals.add(message(one, now, one.alertId(), true));
-        } else if (Installation.isPager(receiver)) {
-            page(one, now);
-        } else {
-            note(one, now, one.alertId(), true);
-        }
-        report(refuses, now);
-    }
-
     /** Null if nothing waits. */
     Instant nextDue() {
         if (underWay.isEmpty()) {

@@ -189,7 +189,7 @@ final class Manual {
             List<Map<String, String>> labelSets = named(alert, commonLabels(nodes, at), at);
             Set<Route> routes = routes(alert, labelSets, at);
             possible.addAll(routes);
-            if (alert.type().equals(OUTAGE) && (transcript.ownClocks || haveRows(nodes, alert, at))) {
+            if (alert.type().equals(OUTAGE) && haveRows(nodes, alert, at)) {
                 // it may be left to the teams of its servers
                 routes.clear();
             }
@@ -578,32 +578,6 @@ final class Manual {
         return person.equals(receiver) ? person : Installation.phone(person);
     }
 
-    /** Whether two alerts may be in one tree of certain causes. */
-    boolean mayHaveOneCause(History one, History other, int at) {
-        return withCauses(one, at).anyMatch(cause -> cause == other || mayCause(cause, other));
-    }
-
-    /** Whether two alerts, or certain causes of them, may be links of one chain. */
-    boolean mayBeOneIncident(History one, History other, int at) {
-        return withCauses(one, at)
-                .anyMatch(cause -> withCauses(other, at).anyMatch(link -> mayShareAFault(cause, link)));
-    }
-
-    private Stream<History> withCauses(History alert, int at) {
-        return Stream.concat(Stream.of(alert), causes(alert, at).stream());
-    }
-
-    /** Whether a call went to a name, or may pay for a step to it, as its person comes to stand for that name within five minutes. */
-    boolean mayServe(Transcript.Message call, String name) {
-        return wentTo(call, name)
-                || transcript.ownClocks && leadsTo(name, phoneOf(call.receiver()), call.at() + 5 * MINUTE);
-    }
-
-    /** Whether a page names an alert, and so may pay for one of its steps where each alert has its own clock. */
-    boolean mayPayFor(Transcript.Message call, History alert) {
-        return transcript.ownClocks && call.isCritical() && call.at() < alert.endedAt && shown.names(call, alert);
-    }
-
     /** Whether a call may be that of a step for an alert. A step that is due when an alert fires or returns, or with a reminder, goes out with that news. */
     boolean mayBeStep(Transcript.Message call, History alert, Row.Step step) {
         int fired = Math.min(
@@ -611,7 +585,6 @@ final class Manual {
                 call.at() == call.alert().firedAt ? episodes.first(call.alert()).firedAt : Span.NEVER);
         return call.change() == ChangeKind.ESCALATED
                 || call.at() >= fired + step.after()
-                || transcript.ownClocks && call.at() + 5 * MINUTE >= fired + step.after() && call.alert() != alert
                 || bringsTeamBack(call, step)
                 || isBroughtForward(call, alert)
                 || isBroughtForwardForAnother(call, alert, step)
@@ -686,14 +659,6 @@ final class Manual {
 
     /** The alert that is passed to a colleague, and its cause if it becomes a consequence as its acknowledgement ends. */
     Stream<History> passed(Transcript.PassedOn request) {
-        if (transcript.ownClocks) {
-            // what is passed on is a page, with all that it has named
-            return transcript.alerts.values().stream()
-                    .filter(one -> one.isOpen(request.at()))
-                    .filter(one -> one == request.alert()
-                            || mayHaveOneCause(one, request.alert(), request.at())
-                            || mayBeOneIncident(one, request.alert(), request.at()));
-        }
         return Stream.of(request.alert(), transcript.speaker(request.alert(), request.at()))
                 .filter(one -> one == request.alert() || mayCause(one, request.alert()));
     }

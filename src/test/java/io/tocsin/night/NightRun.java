@@ -10,12 +10,9 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.ModelFixtures;
 import io.tocsin.model.Telemetry;
-import io.tocsin.monitor.alert.Deadlines;
 import io.tocsin.monitor.notifications.OutputSettings;
-import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.registry.Step;
 import io.tocsin.monitor.simulate.ClusterSimulator;
-import io.tocsin.monitor.trial.TrialCore;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.tracking.ChangeKind;
 import io.tocsin.tracking.Notification;
@@ -42,10 +39,6 @@ final class NightRun {
     private final ProductSettings settings;
     private final ClusterSimulator simulator;
     private final Responders responders;
-
-    /** Null if the monitor's own notifications are played. */
-    private final TrialCore trial;
-
     private final Transcript transcript = new Transcript();
     private final Map<String, StoredAlert> stored = new HashMap<>();
     private final Map<String, Dispatcher> dispatchers = new TreeMap<>();
@@ -62,16 +55,14 @@ final class NightRun {
     /** The counter of the running process. */
     private long guardReleases;
 
-    private NightRun(Night night, RuleSet rules, boolean ownClocks) {
+    private NightRun(Night night, RuleSet rules) {
         this.night = night;
         this.rules = rules;
         this.lateness = night.lateness();
         this.scrapes = new Scrapes(night);
         this.settings = new ProductSettings(night);
         this.simulator = new ClusterSimulator(withTable(night.installation().rows(), 0));
-        this.responders = new Responders(night, this::execute, transcript);
-        this.trial = ownClocks ? new TrialCore(simulator::monitor, Span.BEGIN) : null;
-        transcript.ownClocks = ownClocks;
+        this.responders = new Responders(night, simulator, transcript);
         transcript.escalatesToNextPerson =
                 rules.texts().get("escalation/ladder_critical.drl").contains(Manual.NEXT);
         transcript.findsOutages = rules.texts().containsKey("quorum/nodes_down.drl");
@@ -79,24 +70,19 @@ final class NightRun {
 
     /** @param rules the rules of a folder, whose tables of routes are replaced */
     static Transcript play(Night night, RuleSet rules) {
-        return play(night, rules, false);
-    }
-
-    /** @param ownClocks whether a {@link TrialCore} pages */
-    static Transcript play(Night night, RuleSet rules, boolean ownClocks) {
         Map<String, String> exceptions = SiteRules.exceptions(night);
         if (exceptions.isEmpty()) {
-            return playUnder(night, rules, ownClocks);
+            return playUnder(night, rules);
         }
         try (RuleSet changed = rules.withExceptions(exceptions)) {
-            return playUnder(night, changed, ownClocks);
+            return playUnder(night, changed);
         } catch (RuleProblems refused) {
             throw new IllegalStateException(exceptions.toString(), refused);
         }
     }
 
-    private static Transcript playUnder(Night night, RuleSet rules, boolean ownClocks) {
-        NightRun run = new NightRun(night, rules, ownClocks);
+    private static Transcript playUnder(Night night, RuleSet rules) {
+        NightRun run = new NightRun(night, rules);
         try {
             run.play();
             return run.transcript;
@@ -125,7 +111,7 @@ final class NightRun {
     }
 
     private Instant nextDue() {
-        Instant next = Deadlines.earliest(simulator.monitor().nextDue(), trial == null ? null : trial.nextDue());
+        Instant next = simulator.monitor().nextDue();
         for (Dispatcher dispatcher : dispatchers.values()) {
             Instant due = dispatcher.nextDue();
             next = next == null || due != null && due.isBefore(next) ? due : next;
@@ -189,14 +175,6 @@ final class NightRun {
             responders.handBack(back, at);
         }
         commit();
-    }
-
-    private boolean execute(Command command, int at) {
-        if (trial == null) {
-            return simulator.monitor().execute(command, Span.instant(at)).reason() == null;
-        }
-        advance(Span.instant(at));
-        return trial.execute(command);
     }
 
     private void silence(Event.Silence silence) {
@@ -290,7 +268,7 @@ final class NightRun {
     private void commit() {
         Step step = simulator.commit();
         long releases = simulator.monitor().counters().guardReleases();
-        if (releases > guardReleases && trial == null) {
+        if (releases > guardReleases) {
             transcript.guardReleases.add(Span.second(simulator.monitor().now()));
         }
         guardReleases = releases;
@@ -298,16 +276,12 @@ final class NightRun {
                 .changes()
                 .forEach(one -> stored.put(one.life().alert().id(), one.life()));
         step.changes().forEach(this::observe);
-        for (Notification planned : trial == null ? step.transaction().notifications() : decideByOwnClocks()) {
+        for (Notification planned : step.transaction().notifications()) {
             transcript.planned.add(planned);
             if (!planned.receiver().equals("log") && !Chains.isAboutALabel(planned.alert())) {
-                Dispatcher dispatcher = dispatchers.computeIfAbsent(
-                        planned.receiver(), name -> new Dispatcher(name, night, transcript, stored));
-                if (trial == null) {
-                    dispatcher.add(planned);
-                } else {
-                    dispatcher.sendAtOnce(planned);
-                }
+                dispatchers
+                        .computeIfAbsent(planned.receiver(), name -> new Dispatcher(name, night, transcript, stored))
+                        .add(planned);
             }
         }
         dispatchers.values().forEach(one -> one.sendDue(simulator.monitor().now()));
@@ -317,27 +291,6 @@ final class NightRun {
             useRecipients();
             commit();
         }
-    }
-
-    /** The monitor knows no acknowledgement then, so the histories get them from the trial. */
-    private List<Notification> decideByOwnClocks() {
-        List<Notification> decided = trial.decide();
-        int at = Span.second(simulator.monitor().now());
-        for (History history : transcript.alerts.values()) {
-            Alert known = history.revisions.getLast().alert();
-            if (history.isOpen(at) && trial.ack(known).isPresent() != known.acknowledged()) {
-                ChangeKind change = known.acknowledged() ? ChangeKind.ACK_EXPIRED : ChangeKind.ACKNOWLEDGED;
-                history.revisions.add(new History.Revision(
-                        at, change, withAck(stored.get(known.id()).alert())));
-            }
-        }
-        return decided;
-    }
-
-    private Alert withAck(Alert alert) {
-        return trial == null || !alert.open()
-                ? alert
-                : trial.ack(alert).map(alert::acknowledged).orElse(alert);
     }
 
     private void useRecipients() {
@@ -352,8 +305,7 @@ final class NightRun {
         }
         int at = Span.second(change.transition().at());
         History history = transcript.alerts.computeIfAbsent(alert.id(), id -> new History(alert));
-        history.revisions.add(new History.Revision(
-                at, change.transition().kind(), history.revisions.isEmpty() ? alert : withAck(alert)));
+        history.revisions.add(new History.Revision(at, change.transition().kind(), alert));
         if (change.transition().kind() == ChangeKind.RESOLVED) {
             history.endedAt = at;
             if (Chains.mayBeLink(history) && !night.all(Event.DependsOn.class).isEmpty()

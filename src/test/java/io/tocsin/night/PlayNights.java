@@ -42,16 +42,6 @@ final class PlayNights implements Callable<Integer> {
             description = "Write each night as data, with the messages that its people chose.")
     private Path saved;
 
-    @Option(names = "--count", description = "Print how often each night has rung.")
-    private boolean count;
-
-    @Option(names = "--own-clocks", description = "Let monitor/paging page in place of the monitor.")
-    private boolean ownClocks;
-
-    @Option(names = "--compare", description = "Play each night on both cores, and print what the judges count.")
-    private boolean compare;
-
-    private final CoreComparison comparison = new CoreComparison();
     private final Simulation simulation = new Simulation();
     private int played;
     private int failed;
@@ -84,7 +74,6 @@ final class PlayNights implements Callable<Integer> {
                 }
             }
         }
-        System.out.print(comparison);
         System.out.printf("%d nights played, %d failed%n", played, failed);
         return failed == 0 ? 0 : 1;
     }
@@ -96,7 +85,7 @@ final class PlayNights implements Callable<Integer> {
     private void play(String name, Night night) {
         played++;
         try {
-            Transcript transcript = ownClocks ? simulation.playByOwnClocks(night) : simulation.play(night);
+            Transcript transcript = simulation.play(night);
             show(name, night, transcript);
             List<Violation> violations = Invariant.violations(night, transcript);
             violations.forEach(one -> System.out.println("FAILED " + name + ": " + one));
@@ -105,10 +94,6 @@ final class PlayNights implements Callable<Integer> {
                         simulation, name, night, violations.get(0).kind()));
             }
             failed += violations.isEmpty() ? 0 : 1;
-            if (compare) {
-                comparison.add(night, transcript, violations);
-                playByOwnClocks(name, night.without(Event.Chosen.class).with(transcript.chosen));
-            }
         } catch (IOException | RuntimeException fault) {
             failed++;
             System.out.println("FAILED " + name + ": it cannot be played: " + fault);
@@ -116,20 +101,7 @@ final class PlayNights implements Callable<Integer> {
         }
     }
 
-    /** @param night names the messages to which its people have responded on the other core */
-    private void playByOwnClocks(String name, Night night) {
-        Transcript transcript = simulation.playByOwnClocks(night);
-        List<Violation> violations = Invariant.violations(night, transcript);
-        comparison.add(night, transcript, violations);
-        violations.stream()
-                .filter(one -> CoreComparison.kindOf(one, night, transcript) != CoreComparison.Count.OTHER_OBJECTIONS)
-                .forEach(one -> System.out.println("BY OWN CLOCKS " + name + ": " + one));
-    }
-
     private void show(String name, Night night, Transcript transcript) throws IOException {
-        if (count) {
-            System.out.println("COUNT " + name + ": " + Loudness.of(transcript));
-        }
         if (print) {
             System.out.print("== " + name + "\n" + TranscriptText.withAlerts(transcript));
         }

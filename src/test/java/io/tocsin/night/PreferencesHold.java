@@ -208,7 +208,6 @@ final class PreferencesHold implements Invariant {
         /** The page of a group's leader counts for the alerts that it names. */
         private boolean isAbout(Message message, History alert) {
             return message.alert() == alert
-                    || manual.transcript.ownClocks && manual.mayHaveOneCause(message.alert(), alert, message.at())
                     || manual.mayShareAFault(message.alert(), alert)
                             && manual.transcript.speaker(alert, message.at()) == message.alert()
                             && manual.shown.names(message, alert);

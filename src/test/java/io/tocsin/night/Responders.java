@@ -6,6 +6,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.PortFixtures;
+import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.night.Transcript.Acknowledgement;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -27,14 +27,13 @@ final class Responders {
 
     private final Night night;
     private final Installation installation;
-    private final BiPredicate<Command, Integer> product;
+    private final ClusterSimulator simulator;
     private final Transcript transcript;
 
-    /** @param product carries out a command at a second, and tells whether it is accepted */
-    Responders(Night night, BiPredicate<Command, Integer> product, Transcript transcript) {
+    Responders(Night night, ClusterSimulator simulator, Transcript transcript) {
         this.night = night;
         this.installation = night.installation();
-        this.product = product;
+        this.simulator = simulator;
         this.transcript = transcript;
     }
 
@@ -300,7 +299,8 @@ final class Responders {
     }
 
     private boolean isAccepted(Command command, String action, JsonObject written, int at) {
-        boolean accepted = product.test(command, at);
+        boolean accepted =
+                simulator.monitor().execute(command, Span.instant(at)).reason() == null;
         if (accepted) {
             transcript.inputs.add(new Transcript.Input(at, action, written));
         }

@@ -84,10 +84,7 @@ final class ReturningProblemsEscalate implements Invariant {
                     .toList();
             this.calls = manual.deliveries.attempts().stream()
                     .filter(one -> one.calls()
-                            && (episode.contains(one.alert())
-                                    || causes.contains(one.alert())
-                                    || leadsItsCause(one)
-                                    || episode.stream().anyMatch(alert -> manual.mayPayFor(one, alert))))
+                            && (episode.contains(one.alert()) || causes.contains(one.alert()) || leadsItsCause(one)))
                     .toList();
         }
 
@@ -309,7 +306,7 @@ final class ReturningProblemsEscalate implements Invariant {
             Message last = null;
             for (Message call : calls) {
                 if (call.at() <= at
-                        && manual.mayServe(call, name)
+                        && manual.wentTo(call, name)
                         && (manual.mayBeStep(call, episode.get(0), step)
                                 || AnswersStopTheirOwn.isTakenWithALaterStep(manual, call, route, step)
                                 || causes.contains(call.alert())

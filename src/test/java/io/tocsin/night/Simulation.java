@@ -53,11 +53,6 @@ final class Simulation implements AutoCloseable {
         return NightRun.play(night, rules(night));
     }
 
-    /** The same with {@code monitor/paging} in place of the monitor's own notifications. */
-    Transcript playByOwnClocks(Night night) {
-        return NightRun.play(night, rules(night), true);
-    }
-
     /** The first violation of each invariant. */
     List<Violation> violations(Night night) {
         return Invariant.violations(night, play(night));

@@ -261,9 +261,6 @@ final class ThreePromises implements Invariant {
             if (message.change() == ChangeKind.ACKNOWLEDGED || !message.isCritical()) {
                 return false;
             }
-            if (manual.transcript.ownClocks && message.sent().isQuiet()) {
-                return isToldQuietly(message, alert, inbox, at);
-            }
             if (about == alert && (message.calls() || pager)) {
                 return thread(message, at) == Thread.OPEN
                         || !pager && thread(message, at) == Thread.ANSWERED && hasPassedOn(message, at);
@@ -283,20 +280,6 @@ final class ThreePromises implements Invariant {
                             && isNewToAnIncident(alert, Math.min(at, about.endedAt))
                             && manual.mayShareAFault(about, alert);
             return includes && !about.hasKeyOf(alert) && rings(message, alert, at);
-        }
-
-        /** A late cause, or a further alert of an incident, gets a quiet message. That relies on a page which still asks for a response. */
-        private boolean isToldQuietly(Message quiet, History alert, List<Message> inbox, int at) {
-            History about = quiet.alert();
-            boolean pager = Installation.isPager(quiet.receiver());
-            return (about == alert || shown.names(quiet, alert) || shown.isInWave(quiet, alert))
-                    && inbox.stream()
-                            .filter(loud ->
-                                    loud.calls() && (!pager || loud.thread().equals(quiet.thread())))
-                            .filter(loud -> manual.mayHaveOneCause(about, loud.alert(), at)
-                                    || manual.mayBeOneIncident(about, loud.alert(), at)
-                                            && (!pager || isNewToAnIncident(alert, Math.min(at, loud.alert().endedAt))))
-                            .anyMatch(loud -> rings(loud, alert, at));
         }
 
         /** The five minutes count from when an alert has fired or risen, or its silence has ended, or a certain cause has released it. */

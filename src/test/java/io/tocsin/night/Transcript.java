@@ -41,9 +41,6 @@ final class Transcript {
     /** Whether the rules make one alert of servers that die together, which those of earlier releases do not. */
     boolean findsOutages;
 
-    /** Whether the core has paged in which each alert has its own clock. */
-    boolean ownClocks;
-
     final List<Acknowledgement> acknowledgements = new ArrayList<>();
     /** The messages to which people have responded. */
     final List<Event.Chosen> chosen = new ArrayList<>();

@@ -12,20 +12,20 @@ import java.util.List;
  */
 public record EscalationStep(List<String> to, Duration after, Duration every) {
     /** Stands for a time that never comes. */
-    public static final long NEVER = Long.MAX_VALUE;
+    static final long NEVER = Long.MAX_VALUE;
 
     public EscalationStep {
         to = List.copyOf(to);
     }
 
     /** When it was due last, by a time that is not before {@link #after}; both in milliseconds from the start of its row. */
-    public long lastDueBy(long millis) {
+    long lastDueBy(long millis) {
         long first = after.toMillis();
         return every.isZero() ? first : millis - (millis - first) % every.toMillis();
     }
 
     /** When it is due next, later than a time; both in milliseconds from the start of its row. */
-    public long dueAfter(long millis) {
+    long dueAfter(long millis) {
         long first = after.toMillis();
         if (first > millis) {
             return first;

@@ -143,7 +143,8 @@ public final class RowSchedules {
     private EscalationSchedule.Row begin(
             EscalationSchedule schedule, Alert alert, RowTarget target, boolean normal, Instant now) {
         String key = target.key();
-        Instant applies = appliesSince(alert, target, schedule.origin(), now);
+        Instant applies = holdsSince(
+                alert, rows -> rows.stream().anyMatch(one -> one.key().equals(key)), schedule.origin(), now);
         boolean delayed = !target.delay().isZero();
         Instant since = delayed
                 ? Collections.max(List.of(
@@ -192,11 +193,6 @@ public final class RowSchedules {
                         .stream()
                         .anyMatch(row -> row.key().equals(key));
         return appliedBefore ? alert.firedAt() : rise.at();
-    }
-
-    /** Since when the hours have given an alert one of its rows, without a break; {@code from} at the earliest. */
-    public Instant appliesSince(Alert alert, RowTarget row, Instant from, Instant now) {
-        return holdsSince(alert, rows -> rows.stream().anyMatch(one -> one.key().equals(row.key())), from, now);
     }
 
     /**
