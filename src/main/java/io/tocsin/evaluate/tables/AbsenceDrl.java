@@ -5,7 +5,6 @@ import static io.tocsin.evaluate.tables.LimitDrl.quoted;
 import io.tocsin.model.Text;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** The DRL for rows with the direction {@code absent}, as {@link LimitDrl} has it for the others. */
 final class AbsenceDrl {
@@ -90,10 +89,8 @@ final class AbsenceDrl {
      */
     static String of(LimitRow row, String nodes, String readings) {
         Map<String, String> labels = ExpectedMetric.labels(row);
-        String calls = labels.entrySet().stream()
-                        .map(label -> ".label(" + quoted(label.getKey()) + ", " + quoted(label.getValue()) + ")")
-                        .collect(Collectors.joining())
-                + row.workCall()
+        String calls = new AddedLabels(labels).calls()
+                + row.optionCalls()
                 + ".holdFor(" + quoted(Text.duration(row.hold())) + ")"
                 + (row.runbook() == null ? "" : ".runbook(" + quoted(row.runbook()) + ")");
         return OF_ROW.formatted(

@@ -102,10 +102,7 @@ public final class ExpectedMetric {
                 .severity(row.severity(), row.message(false).text(row, this))
                 .holdFor(row.hold())
                 .runbook(row.runbook());
-        for (Map.Entry<String, String> label : labels(row).entrySet()) {
-            finding = finding.label(label.getKey(), label.getValue());
-        }
-        return row.work() == null ? finding : finding.work(row.work().wire());
+        return row.withOptions(new AddedLabels(labels(row)).on(finding));
     }
 
     @Override

@@ -17,12 +17,15 @@ final class LimitColumns {
     static final String ALERT = "alert";
     static final String MESSAGE = "message";
     static final String WORK = "work";
+    static final String QUIET_FOR = "quiet_for";
+    static final String ADD_LABELS = "add_labels";
     static final String COMMENT = "comment";
 
     /** Those of a table without optional columns. */
     static final LimitColumns PLAIN = new LimitColumns(REQUIRED);
 
-    private static final List<String> OPTIONAL = List.of(ALERT, LABELS, WINDOW, MESSAGE, WORK, COMMENT);
+    private static final List<String> OPTIONAL =
+            List.of(ALERT, LABELS, WINDOW, MESSAGE, WORK, QUIET_FOR, ADD_LABELS, COMMENT);
     static final List<String> ALL =
             Stream.concat(REQUIRED.stream(), OPTIONAL.stream()).toList();
     private static final String HINT = "the header row is " + String.join(",", REQUIRED)
@@ -73,6 +76,6 @@ final class LimitColumns {
 
     /** Whether a quote in the middle of a cell is text, as it is in a sentence and around the value of a matcher. */
     boolean allowQuotes() {
-        return names.contains(LABELS) || names.contains(MESSAGE) || names.contains(COMMENT);
+        return Stream.of(LABELS, ADD_LABELS, MESSAGE, COMMENT).anyMatch(names::contains);
     }
 }

@@ -193,7 +193,7 @@ public final class LimitDrl {
         LimitType shown = row.shownSide();
         String limit = number(still ? row.clear() : row.limit());
         String calls = (row.changesAtTimestamp() ? ".changedAt($r)" : "")
-                + row.workCall()
+                + row.optionCalls()
                 + (shown == null ? "" : "." + shown.wire() + "(" + limit + ")")
                 + row.drainingCall()
                 + (still || row.hold().isZero() ? "" : "\n        .holdFor(" + quoted(Text.duration(row.hold())) + ")")

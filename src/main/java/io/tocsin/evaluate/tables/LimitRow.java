@@ -32,11 +32,13 @@ import java.util.Set;
  * @param limit the limit in the unit of the metric, or the value of a state; 0 with {@code absent}
  * @param clear the value at which an open alert ends; the limit itself where the column is empty
  * @param hold how long the metric must stay beyond the limit before the alert fires
+ * @param quietFor how long it must stay clear before the alert resolves
  * @param severity the severity of the alert
  * @param change whether the alert is marked as a change; its severity is info then
  * @param message the message of the alert; null for the standard one
  * @param runbook the runbook of the alert; null where the table gives a reason for having none
  * @param work what the alert means for the work of its service; null if the row does not say
+ * @param added the labels that it adds to its alerts
  * @param text the line as written
  */
 public record LimitRow(
@@ -52,11 +54,13 @@ public record LimitRow(
         double limit,
         double clear,
         Duration hold,
+        Duration quietFor,
         Severity severity,
         boolean change,
         RowMessage message,
         String runbook,
         EffectOnWork work,
+        AddedLabels added,
         String text) {
 
     /**
@@ -125,8 +129,8 @@ public record LimitRow(
 
     private LimitRow with(RuleRef rule, double limit, double clear) {
         return new LimitRow(
-                rule, alert, metric, timestamp, node, labels, window, direction, unit, limit, clear, hold, severity,
-                change, message, runbook, work, text);
+                rule, alert, metric, timestamp, node, labels, window, direction, unit, limit, clear, hold, quietFor,
+                severity, change, message, runbook, work, added, text);
     }
 
     /** The same with another limit, which its {@linkplain ClearingLevel clearing level} follows. */
@@ -190,9 +194,17 @@ public record LimitRow(
         return change && timestamp == TimestampFigure.AGE && direction.strict() == LimitDirection.MIN;
     }
 
-    /** The call by which its rule in DRL says what the column work does; empty if it says nothing. */
-    String workCall() {
-        return work == null ? "" : ".work(\"" + work.wire() + "\")";
+    /** Adds what the columns {@code work}, {@code add_labels} and {@code quiet_for} say to a finding. */
+    Finding withOptions(Finding finding) {
+        Finding marked = added.on(work == null ? finding : finding.work(work.wire()));
+        return quietFor.isZero() ? marked : marked.quietFor(Text.duration(quietFor));
+    }
+
+    /** The calls by which its rule in DRL does the same. */
+    String optionCalls() {
+        return (work == null ? "" : ".work(\"" + work.wire() + "\")")
+                + added.calls()
+                + (quietFor.isZero() ? "" : ".quietFor(\"" + Text.duration(quietFor) + "\")");
     }
 
     /**
@@ -253,8 +265,7 @@ public record LimitRow(
         finding = changesAtTimestamp() ? finding.changedAt((Metric) fact) : finding;
         finding = showsValue() ? finding.value(figure(fact)) : finding;
         finding = shownSide() == null ? finding : finding.limit(still ? clear : limit, shownSide());
-        finding = work == null ? finding : finding.work(work.wire());
-        finding = finding.draining(fact instanceof Window of && drains(of));
+        finding = withOptions(finding).draining(fact instanceof Window of && drains(of));
         return runbook == null ? finding : finding.runbook(runbook);
     }
 }

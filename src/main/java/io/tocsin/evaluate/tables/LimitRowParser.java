@@ -89,12 +89,14 @@ final class LimitRowParser {
         boolean absence = direction == LimitDirection.ABSENT;
         double limit = absence ? 0 : number(LIMIT, unit);
         double clear = absence ? 0 : clear(direction, limit, unit);
-        Duration hold = hold();
+        Duration hold = duration(HOLD);
+        Duration quietFor = duration(LimitColumns.QUIET_FOR);
         SeverityWord severity = oneOf(SEVERITY, cell(SEVERITY), SeverityWord.values());
         String runbook = runbook();
         String alert = alert();
         RowMessage message = message(unit);
         EffectOnWork work = cell(WORK).isEmpty() ? null : oneOf(WORK, cell(WORK), EffectOnWork.values());
+        AddedLabels added = addedLabels();
         checkTimestamp(timestamp, metric, direction);
         if (absence) {
             checkAbsence(message);
@@ -119,11 +121,13 @@ final class LimitRowParser {
                         limit,
                         clear,
                         hold,
+                        quietFor,
                         severity.severity,
                         severity == SeverityWord.CHANGE,
                         message,
                         runbook,
                         work,
+                        added,
                         text())
                 .named();
     }
@@ -376,11 +380,21 @@ final class LimitRowParser {
         return number;
     }
 
-    private Duration hold() {
+    private AddedLabels addedLabels() {
+        String column = LimitColumns.ADD_LABELS;
         try {
-            return cell(HOLD).isEmpty() ? Duration.ZERO : LimitUnit.duration(cell(HOLD), line.separator());
+            return cell(column).isEmpty() ? AddedLabels.NONE : AddedLabels.of(filled(column, ""));
         } catch (IllegalArgumentException invalid) {
-            report(HOLD, "hold " + invalid.getMessage(), "");
+            report(column, column + ": " + invalid.getMessage(), "");
+            return AddedLabels.NONE;
+        }
+    }
+
+    private Duration duration(String column) {
+        try {
+            return cell(column).isEmpty() ? Duration.ZERO : LimitUnit.duration(cell(column), line.separator());
+        } catch (IllegalArgumentException invalid) {
+            report(column, column + " " + invalid.getMessage(), "");
             return Duration.ZERO;
         }
     }
