@@ -106,7 +106,7 @@ public final class PagingReport implements StatusReport {
     public Future<JsonObject> get() {
         InForce present = inForce.get();
         Future<JsonObject> plain = queries.ask(Query.routeBasis()).compose(basis -> {
-            forgetOutdatedTests(basis);
+            forgetOutdatedTests(basis, present);
             return test(Map.of());
         });
         Future<JsonObject> status = receivers.get();
@@ -150,12 +150,13 @@ public final class PagingReport implements StatusReport {
                 .json(labelled.size() - asked.size(), unasked));
     }
 
-    private void forgetOutdatedTests(JsonArray basis) {
+    private void forgetOutdatedTests(JsonArray basis, InForce present) {
         if (!basis.equals(testedFor)) {
             testedFor = basis;
             tested.clear();
         }
-        boolean steady = objects(basis).allMatch(lane -> lane.getBoolean("steady"));
+        // a member that differs may be of another version, and tell no basis
+        boolean steady = present.differences().isEmpty() && objects(basis).allMatch(lane -> lane.getBoolean("steady"));
         tested.values().removeIf(test -> test.isOutdated(clock.instant(), steady));
     }
 

@@ -61,7 +61,10 @@ public final class RouteTestService {
             basis = present;
             stamp = UUID.randomUUID().toString();
         }
-        boolean steady = rules.placesWithHours().isEmpty() && next.isAfter(now.plus(RoutePreview.FOLLOWED_FOR));
+        boolean steady = rules.placesWithHours().isEmpty()
+                && rules.routes().rows().stream()
+                        .allMatch(row -> row.condition().hours().isAlways())
+                && next.isAfter(now.plus(RoutePreview.FOLLOWED_FOR));
         return Future.succeededFuture(JsonArray.of(JsonObject.of("stamp", stamp, "steady", steady)));
     }
 

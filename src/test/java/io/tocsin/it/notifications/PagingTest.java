@@ -161,6 +161,23 @@ class PagingTest {
     }
 
     @Test
+    void endOfHoursInTheZoneOfARowShowsWithinMinutes() throws IOException {
+        start("team=db,ann\n", "");
+        Files.writeString(
+                folder.resolve("rules/routing/teams.csv"),
+                "labels,hours,zone,receivers\nteam=db,mon-fri 09:00-13:10,Europe/Vienna,ann\n");
+        assertThat(tocsin.http()
+                        .post("/-/reload", "application/json", new byte[0])
+                        .status())
+                .isEqualTo(200);
+        watch("db", "healthy");
+        assertThat(problems()).isEmpty();
+
+        clock.advance(Duration.ofMinutes(13));
+        assertThat(problems()).containsExactly("A critical alert would reach nobody for 19h47m.");
+    }
+
+    @Test
     void editedRowShowsAtOnce() throws IOException {
         start("team=db,ann\n", "");
         watch("db", "healthy");
