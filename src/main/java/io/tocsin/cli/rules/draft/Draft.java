@@ -2,6 +2,7 @@ package io.tocsin.cli.rules.draft;
 
 import io.tocsin.cli.command.ServiceFiles;
 import io.tocsin.cli.output.Exit;
+import io.tocsin.evaluate.earlier.DefaultFacts;
 import io.tocsin.evaluate.parse.DrlText;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleFunction;
@@ -145,7 +146,12 @@ record Draft(String name, String text, Path file, Path folder, Map<String, Strin
 
     /** Whether it is a pattern that means the same without the files of the site, if it compiles without them. */
     boolean mayStandAlone() {
-        return isPattern() && !OF_OTHER_RULES.matcher(text).find() && !namesFunctionOfSite();
+        return isPattern() && !OF_OTHER_RULES.matcher(text).find() && !namesFunctionOfSite() && !namesDefaultFact();
+    }
+
+    /** Such a pattern compiles with the built-in copy of that fact, but the rules of the site may conclude further ones. */
+    private boolean namesDefaultFact() {
+        return !new DefaultFacts(Map.of(name, text)).warnings().isEmpty();
     }
 
     /** A function of the site may take the place of a helper or field, and the pattern would also compile without that function. */

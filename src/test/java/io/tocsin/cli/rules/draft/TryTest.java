@@ -151,6 +151,17 @@ class TryTest {
     }
 
     @Test
+    void patternSeesTheDefaultFactsThatTheSiteConcludes() throws IOException {
+        write("rules/own.drl", """
+                package rules;
+                import io.tocsin.model.*;
+                rule "the shop is a service" when then insertLogical(new KnownService("shop")); end
+                """);
+
+        assertThat(answer("KnownService(name == \"shop\")")).contains("name=shop");
+    }
+
+    @Test
     void patternLoadsTheRulesOfTheSiteOnlyIfItNeedsThem() throws IOException {
         write("rules/own.drl", "declare Idle node : String end\nfunction double none() { return 0; }");
         assertThat(answer("Metric(name == \"workers\", value == none())")).contains("1 matches");
