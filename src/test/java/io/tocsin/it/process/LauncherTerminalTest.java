@@ -216,6 +216,14 @@ class LauncherTerminalTest {
                         after -> assertThat(after).contains("lib/commands.aot"));
     }
 
+    /** In a container of 512 MB, the first heap would have 8 MB, and Java would stop with "Unable to use AOT cache". */
+    @Test
+    void firstHeapHasRoomForTheObjectsOfAClassArchive() throws IOException {
+        archiver("lib", "echo classes", ":");
+        assertThat(shell("./tocsin rules compile >/dev/null; ./tocsin demo"))
+                .contains("run.aot", "-XX:MinHeapSize=32m");
+    }
+
     /** Java would refuse to start with both. */
     @ParameterizedTest
     @ValueSource(strings = {"-Xshare:off", "-XX:SharedArchiveFile=own.jsa", "@options"})
