@@ -219,14 +219,14 @@ public final class BenchContext {
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(FLAGS);
             command.addAll(ownFlags(jar, OWN_FLAGS));
-            if (!Files.isReadable(LARGE_PAGES) || !Files.readString(LARGE_PAGES).contains("[madvise]")) {
-                command.remove("-XX:+UseTransparentHugePages");
-            }
             List<String> added = Stream.concat(flags.stream(), Arrays.stream(options.split("\\s+")))
                     .filter(word -> !word.isEmpty())
                     .toList();
             if (lastCollector(added).map("-XX:+UseSerialGC"::equals).orElse(true)) {
                 command.addAll(ownFlags(jar, SMALL_SITE_FLAGS));
+            }
+            if (!Files.isReadable(LARGE_PAGES) || !Files.readString(LARGE_PAGES).contains("[madvise]")) {
+                command.remove("-XX:+UseTransparentHugePages");
             }
             command.addAll(added);
             String collector = lastCollector(command).orElseThrow();
