@@ -48,14 +48,16 @@ public final class RouteTestService {
     public Future<Object> basis(
             Set<String> clusters, RuleSet rules, Function<String, RoutePreview.Setup> setups, Instant now) {
         RoutePreview.Setup setup = setups.apply(Head.DEFAULT_CLUSTER);
-        Instant next = setup.nextChange(now);
+        // a test runs at the last whole second, and so misses a silence that has begun since
+        Instant tested = AssumedAlert.time(null, now, setup.zone());
+        Instant next = setup.nextChange(tested);
         List<Object> present = List.of(
                 rules.hash(),
                 setup,
                 clusters.stream().collect(Collectors.toMap(name -> name, setups)),
                 next,
                 setup.silences().silences().stream()
-                        .filter(one -> one.active(now))
+                        .filter(one -> one.active(tested))
                         .count());
         if (!present.equals(basis)) {
             basis = present;

@@ -148,6 +148,19 @@ class PagingTest {
     }
 
     @Test
+    void silenceThatBeginsInTheSecondOfATestShowsInTheNext() throws IOException {
+        start("team=db,ann\n", "");
+        watch("db", "healthy");
+        clock.advance(Duration.ofMillis(400));
+        assertThat(tocsin.run("silence", "add", "--by", "ann", "team=db", "--for", "1h", "--message", "move"))
+                .satisfies(result -> assertThat(result.code()).as(result.err()).isZero());
+        problems();
+
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(problems()).containsExactly("A critical alert would be silenced.");
+    }
+
+    @Test
     void maintenanceShowsWhenItBeginsAndUntilItEnds() throws IOException {
         start(
                 "team=db,ann\n",
