@@ -1,6 +1,6 @@
 package io.tocsin.cli.run.importer;
 
-/** A file that Alertmanager would refuse too. The message names file and line, and repeats no secret. */
+/** A file that Alertmanager or Prometheus would refuse too. The message names file and line, and repeats no secret. */
 public final class InvalidSourceException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -8,26 +8,26 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Collects what is not translated, or works differently in Tocsin. A text that holds for several lines is kept once. */
-final class Notes {
+public final class Notes {
     private final Map<String, Set<Integer>> lines = new LinkedHashMap<>();
 
     /** Adds a note; its text must not repeat a value that can be a secret. */
-    void add(int line, String text) {
+    public void add(int line, String text) {
         lines.computeIfAbsent(text, any -> new TreeSet<>()).add(line);
     }
 
     /** Adds a note about a value, after its key. */
-    void add(SourceNode about, String text) {
+    public void add(SourceNode about, String text) {
         add(about.line(), about.key() + ": " + text);
     }
 
     /** Adds a note for each key of a mapping that no one has asked for. */
-    void addUnread(SourceNode mapping) {
+    public void addUnread(SourceNode mapping) {
         mapping.unread().forEach(value -> add(value, "is not translated; Tocsin has no such setting"));
     }
 
     /** The notes in the order of the file. */
-    List<ImportResult.Note> all() {
+    public List<ImportResult.Note> all() {
         return lines.entrySet().stream()
                 .map(note -> new ImportResult.Note(List.copyOf(note.getValue()), note.getKey()))
                 .sorted(Comparator.comparing(note -> note.lines().get(0)))

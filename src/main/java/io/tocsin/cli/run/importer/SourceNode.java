@@ -28,11 +28,11 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * A value of Alertmanager's file, with its line. Aliases and merge keys are resolved, which Tocsin's own files do not allow. A
+ * A value of an imported file, with its line. Aliases and merge keys are resolved, which Tocsin's own files do not allow. A
  * mapping remembers which keys were asked for, so that all others can be reported. A value of the wrong shape throws
  * {@link InvalidSourceException}.
  */
-final class SourceNode {
+public final class SourceNode {
     @Limit("bytes of an imported file")
     private static final int MAX_BYTES = 4 << 20;
 
@@ -63,7 +63,7 @@ final class SourceNode {
     }
 
     /** The document of a file. */
-    static SourceNode read(Path file) {
+    public static SourceNode read(Path file) {
         String name = file.toString();
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(MAX_BYTES);
@@ -90,8 +90,8 @@ final class SourceNode {
         }
     }
 
-    /** The text of Alertmanager's file, or of one that it names. */
-    static String content(Path file) throws IOException {
+    /** The text of an imported file, or of one that it names. */
+    public static String content(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
@@ -158,34 +158,34 @@ final class SourceNode {
     }
 
     /** The line of its key, or of the item, from 1; for a missing value that of the mapping. */
-    int line() {
+    public int line() {
         return line;
     }
 
     /** Its key; for an item that of the list. */
-    String key() {
+    public String key() {
         return Text.cut(key, 60);
     }
 
     /** Whether it has a value other than null and the empty text. */
-    boolean isSet() {
+    public boolean isSet() {
         return text != null && !text.isEmpty() || items != null || entries != null;
     }
 
     /** The value of a key; one that is not {@link #isSet set} if the key is missing. */
-    SourceNode get(String name) {
+    public SourceNode get(String name) {
         asked.add(name);
         SourceNode value = entries().get(name);
         return value == null ? new SourceNode(file, name, line) : value;
     }
 
     /** This value if it is set, else the other one. */
-    SourceNode or(SourceNode other) {
+    public SourceNode or(SourceNode other) {
         return isSet() || !other.isSet() ? this : other;
     }
 
     /** A single value; empty if it is not set. */
-    String text() {
+    public String text() {
         if (items != null || entries != null) {
             throw invalid("expected a single value");
         }
@@ -193,7 +193,7 @@ final class SourceNode {
     }
 
     /** A boolean of YAML 1.1. */
-    boolean flag(boolean otherwise) {
+    public boolean flag(boolean otherwise) {
         return switch (text().toLowerCase(Locale.ROOT)) {
             case "" -> otherwise;
             case "true", "yes", "on", "y" -> true;
@@ -203,7 +203,7 @@ final class SourceNode {
     }
 
     /** The items of a list; none if it is not set. */
-    List<SourceNode> items() {
+    public List<SourceNode> items() {
         if (items == null && isSet()) {
             throw invalid("expected a list");
         }
@@ -211,12 +211,12 @@ final class SourceNode {
     }
 
     /** The items of a list of single values. */
-    List<String> texts() {
+    public List<String> texts() {
         return items().stream().map(SourceNode::text).toList();
     }
 
     /** The entries of a mapping; none if it is not set. */
-    Map<String, SourceNode> entries() {
+    public Map<String, SourceNode> entries() {
         if (entries == null && isSet()) {
             throw invalid("expected keys with values");
         }
@@ -224,14 +224,14 @@ final class SourceNode {
     }
 
     /** The values of a mapping that are set and that no one has asked for. */
-    List<SourceNode> unread() {
+    public List<SourceNode> unread() {
         return entries().values().stream()
                 .filter(value -> value.isSet() && !asked.contains(value.key))
                 .toList();
     }
 
     /** The error that this value is wrong. */
-    InvalidSourceException invalid(String what) {
+    public InvalidSourceException invalid(String what) {
         return new InvalidSourceException(file, line, key() + ": " + what);
     }
 }
