@@ -4,6 +4,9 @@ import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import java.lang.ref.SoftReference;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -100,6 +103,21 @@ public final class BoundedRegex {
         return withEnoughStack(() -> {
             Matcher match = pattern().matcher(text);
             return match.matches() ? match.start(1) : -1;
+        });
+    }
+
+    /** What the groups capture when the expression matches all of a text, by number from 0 and by name; empty if it does not match. */
+    public Map<String, String> groups(String text) {
+        return withEnoughStack(() -> {
+            Matcher match = pattern().matcher(text);
+            Map<String, String> groups = new HashMap<>();
+            if (match.matches()) {
+                for (int i = 0; i <= match.groupCount(); i++) {
+                    groups.put(String.valueOf(i), Objects.toString(match.group(i), ""));
+                }
+                match.pattern().namedGroups().forEach((name, i) -> groups.put(name, groups.get(i.toString())));
+            }
+            return groups;
         });
     }
 
