@@ -951,8 +951,14 @@ public final class SourceTable {
 
     /** The sources that have reported. */
     public List<SeenSource> all() {
+        return seenSince(Instant.MIN);
+    }
+
+    /** Those that last did so at an instant or later. */
+    public List<SeenSource> seenSince(Instant since) {
         return sources.values().stream()
-                .filter(source -> source.reported)
+                .filter(source -> source.reported
+                        && !Instant.ofEpochMilli(source.lastSeen).isBefore(since))
                 .map(source -> source.stored(labels))
                 .toList();
     }

@@ -497,9 +497,7 @@ public final class ClusterMonitor implements AutoCloseable {
             return changed;
         }
         Set<SeenSource> reported = new LinkedHashSet<>(changed);
-        session.view().sources().all().stream()
-                .filter(source -> !source.lastSeen().isBefore(sourcesStoredAt))
-                .forEach(reported::add);
+        reported.addAll(session.view().sources().seenSince(sourcesStoredAt));
         sourcesStoredAt = now;
         return List.copyOf(reported);
     }

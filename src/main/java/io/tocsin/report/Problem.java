@@ -5,7 +5,7 @@ import io.tocsin.store.ProblemFolding;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -25,7 +25,8 @@ record Problem(AlertSummary alert, List<AlertSummary> consequences) {
     /** The problems that alerts make up, the newest first. An alert whose cause is not among them is a problem of its own. */
     static List<Problem> fold(Collection<AlertSummary> alerts) {
         ProblemFolding folding = new ProblemFolding(alerts);
-        Map<String, Problem> problems = new HashMap<>();
+        // the alerts come nearly in the order of the result, which makes the sorting cheap
+        Map<String, Problem> problems = new LinkedHashMap<>();
         for (AlertSummary one : alerts) {
             AlertSummary root = folding.leader(one.id());
             Problem problem = problems.computeIfAbsent(root.id(), any -> new Problem(root, new ArrayList<>(0)));

@@ -9,8 +9,10 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.Text;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,7 +27,11 @@ final class InputSearch {
 
     private final SeriesIndex all;
     private final Set<String> withTrend;
+    private final Map<Unseen, Result> missing = new HashMap<>();
     private int comparisonsLeft = MOST_COMPARISONS;
+
+    /** What many rows of a table may lack alike: the selectors up to the first one that no series satisfies. */
+    private record Unseen(Class<?> type, List<InputSelector> selectors) {}
 
     /**
      * What was found for an input.
@@ -51,7 +57,11 @@ final class InputSearch {
                     .flatMap(group -> selector.select(group.by(selector)).stream())
                     .toList();
             if (left.isEmpty()) {
-                return missing(input, satisfied, groups);
+                int next = satisfied;
+                List<SeriesIndex> nearest = groups;
+                return missing.computeIfAbsent(
+                        new Unseen(input.type(), input.selectors().subList(0, next + 1)),
+                        _ -> missing(input, next, nearest));
             }
             groups = left;
             satisfied++;

@@ -6,9 +6,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The newest readings of some series, grouped by a field when it is first asked for. Thousands of rows of a table thus share one
@@ -18,6 +20,7 @@ final class SeriesIndex {
     private final List<Reading> readings;
     private final Map<Class<?>, SeriesIndex> byType = new HashMap<>();
     private final Map<String, Map<String, SeriesIndex>> byField = new HashMap<>();
+    private Map<Class<?>, List<Reading>> byClass;
     private Summary summary;
 
     /**
@@ -37,10 +40,15 @@ final class SeriesIndex {
     }
 
     SeriesIndex ofType(Class<?> type) {
-        return byType.computeIfAbsent(
-                type,
-                any -> new SeriesIndex(
-                        readings.stream().filter(type::isInstance).toList()));
+        if (byClass == null) {
+            byClass = readings.stream()
+                    .collect(Collectors.groupingBy(Object::getClass, LinkedHashMap::new, Collectors.toList()));
+        }
+        return byType.computeIfAbsent(type, _ -> {
+            List<Reading> ofType = new ArrayList<>();
+            byClass.keySet().stream().filter(type::isAssignableFrom).forEach(one -> ofType.addAll(byClass.get(one)));
+            return new SeriesIndex(ofType);
+        });
     }
 
     /** The series by their value in the field of a selector; without those that have none. */
