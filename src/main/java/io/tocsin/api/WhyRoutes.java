@@ -92,7 +92,7 @@ final class WhyRoutes {
                 HttpRoute.get("/api/v1/rules/:rule/why-not", Access.VIEWER, this::whyNot)
                         .parameters("node", "cluster", "at", "time_zone"),
                 HttpRoute.get("/api/v1/alerts/:id/readings", Access.VIEWER, this::readings)
-                        .parameters("before"),
+                        .parameters("before", "also"),
                 HttpRoute.get("/api/v1/clusters/:cluster/excerpt", Access.VIEWER, this::excerpt)
                         .parameters("metric", "type", "since"),
                 HttpRoute.get("/api/v1/recordings", Access.VIEWER, ctx -> Responses.send(ctx, replays.recordings())),
@@ -147,9 +147,14 @@ final class WhyRoutes {
             throw HttpFault.invalid(
                     "before: " + Text.duration(before) + " is too long; allowed: at most " + Text.duration(MAX_LEAD));
         }
+        List<String> also = RequestParameters.of(ctx).texts("also");
+        if (also.size() > Replays.MAX_ALSO) {
+            throw HttpFault.invalid("also: given " + also.size() + " times; allowed: at most " + Replays.MAX_ALSO);
+        }
         String id = ctx.pathParam("id");
         Responses.send(
-                ctx, reads.read(() -> AlertRoutes.stored(history, id)).compose(known -> replays.behind(id, before)));
+                ctx,
+                reads.read(() -> AlertRoutes.stored(history, id)).compose(known -> replays.behind(id, also, before)));
     }
 
     private void excerpt(RoutingContext ctx) {

@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -71,17 +72,36 @@ public final class ClusterScan {
 
     /** Reads files, oldest first, as far as needed. */
     public void read(List<Path> files) {
-        for (int i = 0; i < files.size() && !done; i++) {
-            read(files.get(i));
+        readTogether(List.of(this), files);
+    }
+
+    /** The same for several scans, in one pass. Each is also given the metrics that only another one wants. */
+    public static void readTogether(List<ClusterScan> scans, List<Path> files) {
+        List<ClusterScan> running = new ArrayList<>(scans);
+        for (int i = 0; i < files.size() && anyRuns(running); i++) {
+            read(running, files.get(i));
         }
-        if (!done && reached != null && reached.isBefore(until)) {
-            interrupt(Excerpt.AFTER_THE_RECORDING);
+        for (ClusterScan scan : running) {
+            if (scan.reached != null && scan.reached.isBefore(scan.until)) {
+                scan.interrupt(Excerpt.AFTER_THE_RECORDING);
+            }
         }
+    }
+
+    /** Removes the scans that have ended. */
+    private static boolean anyRuns(List<ClusterScan> scans) {
+        scans.removeIf(scan -> scan.done);
+        return !scans.isEmpty();
     }
 
     /** Ends the scan after the present entry. */
     public void stop() {
         done = true;
+    }
+
+    /** Whether it has reached its instant, or was stopped. */
+    public boolean hasEnded() {
+        return done;
     }
 
     /** The header of the file of the present entry. */
@@ -94,26 +114,38 @@ public final class ClusterScan {
         return resumesAt;
     }
 
-    private void read(Path file) {
+    private static void read(List<ClusterScan> scans, Path file) {
+        String failure;
         try (RecordingFileReader reader = new RecordingFileReader(file)) {
-            reader.skipUnread(isRead);
-            reader.onlyMetricsOf(wantsNode);
-            begin(reader.header());
-            for (List<RecordingEntry> entries = reader.next(); entries != null; entries = done ? null : reader.next()) {
-                for (int i = 0; i < entries.size() && !done; i++) {
-                    take(entries.get(i));
+            reader.skipUnread((node, name) -> scans.stream().anyMatch(scan -> scan.isRead.test(node, name)));
+            reader.onlyMetricsOf(node -> scans.stream().anyMatch(scan -> scan.wantsNode.test(node)));
+            scans.forEach(scan -> scan.begin(reader.header()));
+            for (List<RecordingEntry> frame = reader.next();
+                    frame != null;
+                    frame = anyRuns(scans) ? reader.next() : null) {
+                for (ClusterScan scan : scans) {
+                    scan.take(frame);
                 }
-                afterFrame.run();
             }
-            lastFileComplete = reader.complete();
+            scans.forEach(scan -> scan.lastFileComplete = reader.complete());
+            return;
         } catch (NoSuchFileException deleted) {
-            unreadable("the file " + file.getFileName() + " was deleted");
+            failure = " was deleted";
         } catch (IOException fault) {
-            unreadable("the file " + file.getFileName() + " cannot be read: " + FileErrors.reason(fault));
+            failure = " cannot be read: " + FileErrors.reason(fault);
         } catch (RecordingException fault) {
-            unreadable("the file " + file.getFileName()
-                    + (fault.isEmpty() ? " is empty" : " is damaged, or of a newer version"));
+            failure = fault.isEmpty() ? " is empty" : " is damaged, or of a newer version";
         }
+        for (ClusterScan scan : scans) {
+            scan.unreadable("the file " + file.getFileName() + failure);
+        }
+    }
+
+    private void take(List<RecordingEntry> frame) {
+        for (int i = 0; i < frame.size() && !done; i++) {
+            take(frame.get(i));
+        }
+        afterFrame.run();
     }
 
     private void unreadable(String reason) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * What the messages of one series have in common. A file contains it once, so that each message takes little more than its
@@ -46,6 +47,8 @@ record MessageTemplate(
 
     /** Precedes the name of an info label in a recording; no received name contains it. */
     private static final char INFO = '\u0001';
+
+    private static final String QUERIED = INFO + Head.QUERIED;
 
     /** Info labels without a label. They are written as labels with an empty value. */
     private static final List<String> MARKS = List.of(Head.RELAYED, Head.QUERIED, Head.ENDED, Head.UNAWAITED);
@@ -137,26 +140,35 @@ record MessageTemplate(
         strings.write(out, part);
     }
 
-    static MessageTemplate read(BinaryReader in, StringTable strings) {
+    /** Null for a metric that is not the result of a query, and whose node is not wanted. */
+    static MessageTemplate read(BinaryReader in, StringTable strings, Predicate<String> wantsNode) {
         MessageKind kind = MessageKind.of(in.readByte());
         String cluster = strings.read(in);
         String node = strings.read(in);
-        int count = in.readCount();
-        Map<String, String> labels = count == 0 ? Map.of() : new HashMap<>();
-        Set<String> infoLabels = new HashSet<>();
-        for (int left = count; left > 0; left--) {
-            String label = strings.read(in);
-            boolean info = label.charAt(0) == INFO;
-            String name = info ? label.substring(1) : label;
-            String value = strings.read(in);
-            if (!info || !MARKS.contains(name)) {
-                labels.put(name, value);
-            }
-            if (info) {
-                infoLabels.add(name);
-            }
+        boolean wanted = kind != MessageKind.METRIC || wantsNode.test(node);
+        String[] namesAndValues = new String[2 * in.readCount()];
+        for (int i = 0; i < namesAndValues.length; i++) {
+            namesAndValues[i] = strings.read(in);
+            wanted |= i % 2 == 0 && QUERIED.equals(namesAndValues[i]);
         }
         Long ttl = in.readOptionalLong();
+        String name = strings.read(in);
+        String part = strings.read(in);
+        if (!wanted) {
+            return null;
+        }
+        Map<String, String> labels = new HashMap<>();
+        Set<String> infoLabels = new HashSet<>();
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            boolean info = namesAndValues[i].charAt(0) == INFO;
+            String label = info ? namesAndValues[i].substring(1) : namesAndValues[i];
+            if (!info || !MARKS.contains(label)) {
+                labels.put(label, namesAndValues[i + 1]);
+            }
+            if (info) {
+                infoLabels.add(label);
+            }
+        }
         return new MessageTemplate(
                 kind,
                 cluster,
@@ -164,7 +176,7 @@ record MessageTemplate(
                 Map.copyOf(labels),
                 Set.copyOf(infoLabels),
                 ttl == null ? null : Duration.ofMillis(ttl),
-                strings.read(in),
-                strings.read(in));
+                name,
+                part);
     }
 }

@@ -106,7 +106,8 @@ final class TelemetryReader {
 
     /** As {@link RecordingFileReader#onlyMetricsOf}. */
     void onlyMetricsOf(Predicate<String> nodes) {
-        wantsNode = nodes;
+        Map<String, Boolean> wanted = new HashMap<>();
+        wantsNode = node -> wanted.computeIfAbsent(node, nodes::test);
     }
 
     /** The next message of a batch that was evaluated at this instant; null if it is not wanted. */
@@ -116,11 +117,9 @@ final class TelemetryReader {
             throw new IllegalStateException("a series is used before it is written");
         }
         if (number == 0) {
-            MessageTemplate template = MessageTemplate.read(in, strings);
-            boolean ofOtherNode = template.kind() == MessageKind.METRIC
-                    && !template.infoLabels().contains(Head.QUERIED)
-                    && !wantsNode.test(template.node());
-            series.add(ofOtherNode ? null : new Series(template, skipped == null ? null : skipped.follow(template)));
+            MessageTemplate template = MessageTemplate.read(in, strings, wantsNode);
+            series.add(
+                    template == null ? null : new Series(template, skipped == null ? null : skipped.follow(template)));
         }
         Series one = series.get(number == 0 ? series.size() - 1 : (int) number - 1);
         int flags = in.readByte();

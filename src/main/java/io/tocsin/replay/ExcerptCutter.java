@@ -1,5 +1,6 @@
 package io.tocsin.replay;
 
+import io.tocsin.model.Alert;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Telemetry;
 import io.tocsin.record.ClusterScan;
@@ -7,17 +8,21 @@ import io.tocsin.record.Excerpt;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingFolder;
 import io.tocsin.record.RecordingHeader;
+import io.tocsin.tracking.StoredAlert;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
  * Cuts the readings behind an alert out of the recording of this member. If they are too many, it gives up the time before the alert
- * first, and then its end. For one alert. Blocks.
+ * first, and then its end. Each cutter is for one alert, and several can share a pass over the files. Blocks.
  */
 final class ExcerptCutter {
     @Limit("readings behind one alert")
@@ -31,9 +36,10 @@ final class ExcerptCutter {
 
     private final AlertScope scope;
     private final Instant from;
+    private final Instant to;
     private final long maxReadings;
     private final List<RecordingEntry> entries = new ArrayList<>();
-    private ClusterScan scan;
+    private final ClusterScan scan;
     private RecordingHeader header;
     private boolean inSpan;
     private boolean stopped;
@@ -41,10 +47,24 @@ final class ExcerptCutter {
     private Instant lastTick = Instant.MIN;
     private Instant reached;
 
-    private ExcerptCutter(AlertScope scope, Instant from, long maxReadings) {
-        this.scope = scope;
-        this.from = from;
+    /** The time of an alert whose readings are wanted. */
+    record Request(AlertScope scope, Instant from, Instant to) {
+        Request(StoredAlert life, Instant from, Instant to) {
+            this(new AlertScope(life), from, to);
+        }
+
+        Alert alert() {
+            return scope.alert();
+        }
+    }
+
+    private ExcerptCutter(Request request, long maxReadings, Runnable afterFrame) {
+        this.scope = request.scope;
+        this.from = request.from;
+        this.to = request.to;
         this.maxReadings = maxReadings;
+        this.scan = new ClusterScan(request.alert().cluster(), to, this::take, afterFrame);
+        scan.onlyMetricsOf(scope::mayInclude);
     }
 
     /** The most readings of an excerpt in this process. */
@@ -53,41 +73,76 @@ final class ExcerptCutter {
     }
 
     /**
-     * What the recording has of a time.
+     * What the recording has for the first request, by the id of its alert. Another one is answered too if it begins in the same file, and
+     * as far as all have room in {@code maxReadings} and in the time.
      *
-     * @param timeIsUp ends the excerpt with a gap
+     * @param timeIsUp ends the first excerpt with a gap
      */
-    static Excerpt cut(
-            LocalRecording recording,
-            AlertScope scope,
-            Instant from,
-            Instant to,
-            long maxReadings,
-            BooleanSupplier timeIsUp)
+    static Map<String, Excerpt> cut(
+            LocalRecording recording, List<Request> requests, long maxReadings, BooleanSupplier timeIsUp)
             throws IOException {
-        String cluster = scope.alert().cluster();
-        List<Path> files = recording.filesUntil(to);
-        if (RecordingFolder.covering(files, to) < 0) {
-            String off = files.isEmpty() ? recording.whyNotRecording() : null;
-            return Excerpt.empty(cluster, from, to, off == null ? Excerpt.BEFORE_THE_RECORDING : off);
-        }
-        ExcerptCutter cutter = new ExcerptCutter(scope, from, maxReadings);
-        cutter.scan = new ClusterScan(cluster, to, cutter::take, () -> {
-            if (timeIsUp.getAsBoolean()) {
-                cutter.stop("reading the recording took too long");
+        List<Path> files = recording.filesUntil(requests.stream()
+                .map(Request::to)
+                .max(Comparator.naturalOrder())
+                .orElseThrow());
+        int first = firstFile(files, requests.getFirst());
+        Map<String, Excerpt> excerpts = new HashMap<>();
+        List<ExcerptCutter> cutters = new ArrayList<>();
+        for (Request request : requests) {
+            if (RecordingFolder.covering(files, request.to) < 0) {
+                String off = files.isEmpty() ? recording.whyNotRecording() : null;
+                excerpts.put(
+                        request.alert().id(),
+                        Excerpt.empty(
+                                request.alert().cluster(),
+                                request.from,
+                                request.to,
+                                off == null ? Excerpt.BEFORE_THE_RECORDING : off));
+            } else if (firstFile(files, request) == first) {
+                cutters.add(new ExcerptCutter(request, maxReadings, () -> keepWithinLimits(cutters, timeIsUp)));
             }
-        });
-        cutter.scan.onlyMetricsOf(scope::mayInclude);
+        }
+        if (excerpts.containsKey(requests.getFirst().alert().id())) {
+            return excerpts;
+        }
+        ClusterScan.readTogether(
+                cutters.stream().map(cutter -> cutter.scan).toList(), files.subList(first, files.size()));
+        cutters.forEach(cutter -> excerpts.put(cutter.scope.alert().id(), cutter.excerpt()));
+        return excerpts;
+    }
+
+    private static int firstFile(List<Path> files, Request request) {
         // the state with which a file begins comes a moment after its first entry
-        int first = RecordingFolder.covering(files, from.minusSeconds(5));
-        cutter.scan.read(files.subList(Math.max(0, first), files.size()));
-        if (cutter.inSpan) {
-            cutter.entries.add(new RecordingEntry.Tick(0, to));
+        return Math.max(0, RecordingFolder.covering(files, request.from.minusSeconds(5)));
+    }
+
+    /** Gives up the last cutters first, and never the first one. */
+    private static void keepWithinLimits(List<ExcerptCutter> cutters, BooleanSupplier timeIsUp) {
+        ExcerptCutter first = cutters.getFirst();
+        boolean late = timeIsUp.getAsBoolean();
+        while (cutters.size() > 1
+                && (late
+                        || cutters.stream()
+                                        .mapToLong(one -> one.readings + one.entries.size())
+                                        .sum()
+                                > first.maxReadings)) {
+            ExcerptCutter last = cutters.removeLast();
+            last.scan.stop();
+            last.entries.clear();
         }
-        if (cutter.header == null) {
-            return Excerpt.empty(cluster, from, to, "the recording has nothing of this cluster at that time");
+        if (late && !first.scan.hasEnded()) {
+            first.stop("reading the recording took too long");
         }
-        return new Excerpt(scope.narrowed(cutter.header), cluster, from, to, cutter.entries);
+    }
+
+    private Excerpt excerpt() {
+        String cluster = scope.alert().cluster();
+        if (inSpan) {
+            entries.add(new RecordingEntry.Tick(0, to));
+        }
+        return header == null
+                ? Excerpt.empty(cluster, from, to, "the recording has nothing of this cluster at that time")
+                : new Excerpt(scope.narrowed(header), cluster, from, to, entries);
     }
 
     private void take(RecordingEntry entry) {

@@ -10,6 +10,7 @@ import io.tocsin.platform.log.LogFamily;
 import io.tocsin.record.Excerpt;
 import io.tocsin.record.KeptExcerpts;
 import io.tocsin.record.RecordingFolder;
+import io.tocsin.replay.ExcerptCutter.Request;
 import io.tocsin.store.History;
 import io.tocsin.store.Store;
 import io.tocsin.tracking.Notification;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -184,14 +186,30 @@ final class ExcerptKeeper {
     static Excerpt behind(
             LocalRecording recording, StoredAlert life, Instant from, Instant to, BooleanSupplier timeIsUp)
             throws IOException {
-        Alert alert = life.alert();
-        Excerpt kept = recording.kept().read(alert.id(), alert.cluster(), from, to);
-        if (kept != null && kept.gaps().isEmpty()) {
-            return kept;
+        return behind(recording, List.of(new Request(life, from, to)), timeIsUp)
+                .get(life.alert().id());
+    }
+
+    /** The same by the ids of alerts, in their order: for the first request, and for those others that {@link ExcerptCutter#cut} answers with it. */
+    static Map<String, Excerpt> behind(LocalRecording recording, List<Request> requests, BooleanSupplier timeIsUp)
+            throws IOException {
+        Map<String, Excerpt> excerpts = new LinkedHashMap<>();
+        Map<String, Excerpt> cut = null;
+        long room = ExcerptCutter.maxReadings();
+        for (Request request : requests) {
+            String id = request.alert().id();
+            if (!excerpts.isEmpty() && (cut == null || !cut.containsKey(id) || room < 0)) {
+                continue;
+            }
+            Excerpt excerpt = recording.kept().read(id, request.alert().cluster(), request.from(), request.to());
+            if (excerpt == null || !excerpt.gaps().isEmpty()) {
+                cut = cut != null ? cut : ExcerptCutter.cut(recording, requests, room, timeIsUp);
+                excerpt = excerpt == null ? cut.get(id) : Excerpt.join(List.of(excerpt, cut.get(id)));
+            }
+            excerpts.put(id, excerpt);
+            room -= excerpt.readings().size();
         }
-        Excerpt cut =
-                ExcerptCutter.cut(recording, new AlertScope(life), from, to, ExcerptCutter.maxReadings(), timeIsUp);
-        return kept == null ? cut : Excerpt.join(List.of(kept, cut));
+        return excerpts;
     }
 
     private void deleteOrphans(BooleanSupplier timeIsUp) throws IOException {

@@ -5,6 +5,7 @@ import io.tocsin.bus.Address;
 import io.tocsin.bus.Failure;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.membership.Ownership;
+import io.tocsin.model.Alert;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.port.MonitorPorts;
 import io.tocsin.monitor.port.Query;
@@ -14,6 +15,7 @@ import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.platform.process.HeapNearlyFull;
 import io.tocsin.record.Excerpt;
 import io.tocsin.record.ReadingSelection;
+import io.tocsin.replay.ExcerptCutter.Request;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreException;
 import io.tocsin.tracking.StoredAlert;
@@ -31,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +46,7 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,6 +62,9 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
 
     /** Half of the time, so that the parts can still be joined. */
     private static final Duration CUT_LIMIT = TIME_LIMIT.dividedBy(2);
+
+    /** No further excerpt is added to an answer of this size, since it may have to cross the bus. */
+    private static final int MAX_BYTES_OF_SEVERAL = 16 << 20;
 
     private final LocalRecording recording;
     private final Member member;
@@ -215,32 +222,74 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
     }
 
     @Override
-    public Future<Buffer> behind(String alertId, Duration lead) {
-        return vertx.executeBlocking(() -> stored(alertId).alert(), false).compose(alert -> {
+    public Future<Buffer> behind(String alertId, List<String> also, Duration lead) {
+        return vertx.executeBlocking(() -> lives(alertId, also), false).compose(lives -> {
             Instant now = member.clock.instant();
-            Instant from = alert.since().minus(lead);
-            Instant to = AlertScope.end(alert).isBefore(now) ? AlertScope.end(alert) : now;
-            JsonObject request =
-                    JsonObject.of("what", "excerpt", "alert_id", alertId, "from", from.toString(), "to", to.toString());
+            List<Request> requests = lives.stream()
+                    .map(life -> new Request(
+                            life,
+                            life.alert().since().minus(lead),
+                            Collections.min(List.of(AlertScope.end(life.alert()), now))))
+                    .toList();
+            List<JsonObject> asked = requests.stream()
+                    .map(one -> JsonObject.of(
+                            "alert_id",
+                            one.alert().id(),
+                            "from",
+                            one.from().toString(),
+                            "to",
+                            one.to().toString()))
+                    .toList();
+            JsonObject request = asked.getFirst()
+                    .put("what", "excerpt")
+                    .put("also", new JsonArray(List.copyOf(asked.subList(1, asked.size()))));
             return askAll(request, MEMBER_LIMIT).compose(answers -> {
                 Future<Object> own = answers.values().iterator().next();
                 if (own.failed()) {
                     return Future.failedFuture(own.cause());
                 }
+                List<JsonObject> parts = answers.values().stream()
+                        .filter(Future::succeeded)
+                        .map(part -> part.result() instanceof JsonObject several
+                                ? several
+                                : JsonObject.of(alertId, part.result()))
+                        .toList();
                 return unanswered(answers)
                         .compose(unanswered -> thread.submit(checkTime -> {
-                            List<Excerpt> parts = answers.values().stream()
-                                    .filter(Future::succeeded)
-                                    .map(part -> Excerpt.read((byte[]) part.result(), alert.cluster(), from, to))
+                            List<JsonObject> excerpts = requests.stream()
+                                    .filter(one -> parts.stream()
+                                            .allMatch(part ->
+                                                    part.containsKey(one.alert().id())))
+                                    .map(one -> joined(one, parts, unanswered))
                                     .toList();
-                            return JsonObject.of("alert_id", alertId)
-                                    .mergeIn(withMembers(Excerpt.join(parts), unanswered)
-                                            .json())
-                                    .put("unanswered", new JsonArray(unanswered))
+                            JsonObject first = excerpts.getFirst();
+                            return (also.isEmpty()
+                                            ? first
+                                            : first.put("also", new JsonArray(excerpts.subList(1, excerpts.size()))))
                                     .toBuffer();
                         }));
             });
         });
+    }
+
+    /** The first alert, and those of the others that are stored. */
+    private List<StoredAlert> lives(String first, List<String> also) {
+        Stream<StoredAlert> others = also.stream()
+                .distinct()
+                .filter(id -> !id.equals(first))
+                .flatMap(id -> member.store.history().life(id).stream());
+        return Stream.concat(Stream.of(stored(first)), others).toList();
+    }
+
+    /** @param parts of each member, the bytes of its excerpts by the ids of their alerts */
+    private static JsonObject joined(Request request, List<JsonObject> parts, List<String> unanswered) {
+        Alert alert = request.alert();
+        Excerpt whole = Excerpt.join(parts.stream()
+                .map(part -> Excerpt.read(part.getBinary(alert.id()), alert.cluster(), request.from(), request.to()))
+                .toList());
+        return JsonObject.of("alert_id", alert.id())
+                .mergeIn(withMembers(whole, unanswered).json())
+                .put("unanswered", new JsonArray(unanswered));
     }
 
     @Override
@@ -387,13 +436,37 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
                 .json());
     }
 
+    /** The bytes of the excerpt, or with {@code also} those of each by the id of its alert. */
     private Future<Object> excerptHere(JsonObject request) {
-        String id = request.getString("alert_id");
-        Instant from = Instant.parse(request.getString("from"));
-        Instant to = Instant.parse(request.getString("to"));
+        List<Wanted> wanted = Stream.concat(
+                        Stream.of(request),
+                        request.getJsonArray("also", JsonArray.of()).stream()
+                                .limit(MAX_ALSO)
+                                .map(JsonObject.class::cast))
+                .map(one -> new Wanted(
+                        one.getString("alert_id"),
+                        Instant.parse(one.getString("from")),
+                        Instant.parse(one.getString("to"))))
+                .toList();
         long end = System.nanoTime() + CUT_LIMIT.toNanos();
-        return thread.submit(checkTime -> ExcerptKeeper.behind(
-                        recording, stored(id), from, to, () -> stopping || System.nanoTime() - end >= 0)
-                .bytes());
+        return thread.submit(checkTime -> {
+            List<Request> requests = wanted.stream()
+                    .map(one -> new Request(stored(one.alertId), one.from, one.to))
+                    .toList();
+            JsonObject excerpts = new JsonObject();
+            Map<String, Excerpt> found =
+                    ExcerptKeeper.behind(recording, requests, () -> stopping || System.nanoTime() - end >= 0);
+            long size = 0;
+            for (String id : found.keySet()) {
+                if (size < MAX_BYTES_OF_SEVERAL) {
+                    byte[] bytes = found.get(id).bytes();
+                    excerpts.put(id, bytes);
+                    size += bytes.length;
+                }
+            }
+            return wanted.size() > 1 ? excerpts : excerpts.getBinary(wanted.getFirst().alertId);
+        });
     }
+
+    private record Wanted(String alertId, Instant from, Instant to) {}
 }

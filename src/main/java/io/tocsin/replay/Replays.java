@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.List;
 
 /** Answers questions about the past from the recordings of all members. */
 public interface Replays {
@@ -15,6 +16,9 @@ public interface Replays {
 
     @Limit("days of the excerpt of named metrics")
     int MAX_DAYS = 31;
+
+    @Limit("further alerts in a request for the readings behind one")
+    int MAX_ALSO = 50;
 
     /** How long a request may wait and run on one member. */
     Duration TIME_LIMIT = Duration.ofSeconds(MAX_SECONDS);
@@ -36,9 +40,10 @@ public interface Replays {
     /**
      * The readings behind an alert, as the JSON of an {@link io.tocsin.record.Excerpt}. What is not recorded is a gap, and no failure.
      *
+     * @param also the ids of further alerts. The field {@code also} has the same for those whose readings were found in the same pass
      * @param lead how much of the time before the alert began is wanted
      */
-    Future<Buffer> behind(String alertId, Duration lead);
+    Future<Buffer> behind(String alertId, List<String> also, Duration lead);
 
     /**
      * The readings of some metrics up to now, as the JSON of a {@link io.tocsin.record.MetricExcerpt}. They are only the newest ones if

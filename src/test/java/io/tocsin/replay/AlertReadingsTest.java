@@ -16,6 +16,7 @@ import io.tocsin.record.Excerpt;
 import io.tocsin.record.ReadingSelection;
 import io.tocsin.record.RecordingFolder;
 import io.tocsin.record.RecordingSettings;
+import io.tocsin.replay.ExcerptCutter.Request;
 import io.tocsin.store.Store;
 import io.tocsin.store.TestStores;
 import io.tocsin.tracking.StoredAlert;
@@ -294,6 +295,33 @@ class AlertReadingsTest {
     }
 
     @Test
+    void onePassGivesEachAlertWhatAPassOfItsOwnDoesAsFarAsAllHaveRoom() throws IOException {
+        LocalRecording member = member("one");
+        record(member, 0, 150, AlertReadingsTest::loads);
+        Request first = new Request(life("n1"), minute(40), minute(80));
+        Request second = new Request(life("n2"), minute(40), minute(140));
+        List<Request> both = List.of(first, second);
+        Map<String, Excerpt> alone = ExcerptCutter.cut(member, List.of(first), 500, () -> false);
+
+        Map<String, Excerpt> together = ExcerptKeeper.behind(member, both, () -> false);
+
+        assertThat(together).hasSize(2);
+        for (Request one : both) {
+            String id = one.alert().id();
+            assertThat(together.get(id).json())
+                    .isEqualTo(ExcerptKeeper.behind(member, List.of(one), () -> false)
+                            .get(id)
+                            .json());
+            assertReplays(together.get(id), one.alert());
+        }
+        String id = first.alert().id();
+        Map<String, Excerpt> crowded = ExcerptCutter.cut(member, both, 200, () -> false);
+        assertThat(crowded).containsOnlyKeys(id);
+        assertThat(crowded.get(id).json()).isEqualTo(alone.get(id).json());
+        assertThat(ExcerptCutter.cut(member, both, 500_000, () -> true)).containsOnlyKeys(id);
+    }
+
+    @Test
     void fiveThousandSeriesBehindAnAlertLoseTheTimeBeforeItFirst() throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         LocalRecording member = member("one");
@@ -309,9 +337,12 @@ class AlertReadingsTest {
             return batch;
         });
         StoredAlert life = life(null);
+        List<Request> requests = List.of(new Request(life, minute(10), minute(23)));
 
-        Excerpt whole = ExcerptCutter.cut(member, new AlertScope(life), minute(10), minute(23), 500_000, () -> false);
-        Excerpt cut = ExcerptCutter.cut(member, new AlertScope(life), minute(10), minute(23), 50_000, () -> false);
+        Excerpt whole = ExcerptCutter.cut(member, requests, 500_000, () -> false)
+                .get(life.alert().id());
+        Excerpt cut = ExcerptCutter.cut(member, requests, 50_000, () -> false)
+                .get(life.alert().id());
 
         assertThat(whole.gaps()).isEmpty();
         assertThat(whole.readings()).hasSize(27 * 5000);

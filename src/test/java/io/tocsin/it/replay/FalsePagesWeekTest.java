@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.Release;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.PackagedJar;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,6 +104,43 @@ class FalsePagesWeekTest {
             assertThat(Files.readString(nights.guard(pages.get(4)))).doesNotContain("known_failure");
             assertThat(nights.run("reload").code()).isZero();
             undoingIsRefused(nights.rules.resolve("site/exceptions.csv"), tuesday);
+        }
+    }
+
+    @Test
+    void theReadingsOfAlertsInOneFileComeInOneAnswer() throws Exception {
+        EditedRules rules = EditedRules.only(home.resolve("rules"), "threshold/memory");
+        Files.delete(rules.folder().resolve("threshold/memory.scenario.yaml"));
+        try (RecordedNights night = new RecordedNights(home, rules.folder(), MONDAY)) {
+            night.play(
+                    Duration.ofMinutes(1),
+                    _ -> Stream.of("db1", "db2")
+                            .map(node -> JsonObject.of(
+                                    "type",
+                                    "resource_usage",
+                                    "node",
+                                    node,
+                                    "resource_type",
+                                    "memory",
+                                    "usage_percent",
+                                    99))
+                            .toList());
+            List<String> ids = night.fired("memory_usage").stream()
+                    .map(alert -> alert.getString("id"))
+                    .toList();
+            var http = night.tocsin.http();
+            String path = "/api/v1/alerts/%s/readings";
+
+            JsonObject both = http.get(path.formatted(ids.get(0)) + "?also=gone-1&also=" + ids.get(1))
+                    .json();
+
+            assertThat(both.remove("also"))
+                    .isEqualTo(JsonArray.of(http.get(path.formatted(ids.get(1))).json()));
+            assertThat(both).isEqualTo(http.get(path.formatted(ids.get(0))).json());
+            assertThat(both.getInteger("readings")).isEqualTo(12);
+            assertThat(http.get(path.formatted(ids.get(0)) + "?before=1h" + "&also=x".repeat(51))
+                            .body())
+                    .contains("also: given 51 times; allowed: at most 50");
         }
     }
 

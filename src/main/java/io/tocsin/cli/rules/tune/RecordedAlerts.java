@@ -8,6 +8,7 @@ import io.tocsin.record.Excerpt;
 import io.tocsin.record.RecordedSettings;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingException;
+import io.tocsin.replay.Replays;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Fetches past alerts with their verdicts and readings from any member. Blocks. */
@@ -29,6 +31,9 @@ public final class RecordedAlerts {
             Set.of("checkin", "query_server_failed", "query_failed", "query_empty");
 
     private final Function<String, String> api;
+
+    /** Readings that have come with those of another alert, by the id of their own. */
+    private final Map<String, JsonObject> fetched = new HashMap<>();
 
     /** @param api gets the JSON at a path of the API */
     public RecordedAlerts(Function<String, String> api) {
@@ -125,9 +130,36 @@ public final class RecordedAlerts {
      * @throws CannotReplay if they cannot be read
      */
     Excerpt readings(Alert alert, Duration before) {
+        return excerpt(
+                get(path(alert.id()) + "/readings" + (before == null ? "" : "?before=" + Text.duration(before))));
+    }
+
+    /**
+     * The usual readings behind the first of some alerts. Those of the next ones are fetched with them as far as the member finds them in
+     * the same pass over its recording, and kept for the next calls.
+     *
+     * @throws CannotReplay if they cannot be read
+     */
+    Excerpt readingsOfFirst(List<MarkedAlert> alerts) {
+        String id = alerts.getFirst().alert().id();
+        if (!fetched.containsKey(id)) {
+            String also = alerts.stream()
+                    .skip(1)
+                    .map(next -> next.alert().id())
+                    .filter(next -> !fetched.containsKey(next))
+                    .limit(Replays.MAX_ALSO)
+                    .map(next -> "also=" + encoded(next))
+                    .collect(Collectors.joining("&"));
+            JsonObject answer = get(path(id) + "/readings" + (also.isEmpty() ? "" : "?" + also));
+            objects(answer, "also").forEach(other -> fetched.put(other.getString("alert_id"), other));
+            return excerpt(answer);
+        }
+        return excerpt(fetched.remove(id));
+    }
+
+    private static Excerpt excerpt(JsonObject json) {
         try {
-            return Excerpt.fromJson(
-                    get(path(alert.id()) + "/readings" + (before == null ? "" : "?before=" + Text.duration(before))));
+            return Excerpt.fromJson(json);
         } catch (RecordingException damaged) {
             throw new CannotReplay("its readings cannot be read: " + damaged.getMessage());
         }

@@ -88,7 +88,9 @@ public final class Tuner {
                     if (i >= MAX_ALERTS) {
                         throw new CannotReplay("only the newest " + MAX_ALERTS + " alerts are replayed");
                     }
-                    add(alerts.get(i));
+                    add(
+                            alerts.get(i),
+                            recorded.readingsOfFirst(alerts.subList(i, Math.min(MAX_ALERTS, alerts.size()))));
                 } catch (CannotReplay unusable) {
                     report.notReplayed(alerts.get(i), unusable.getMessage());
                     addUnreplayed(alerts.get(i));
@@ -180,9 +182,8 @@ public final class Tuner {
         }
     }
 
-    private void add(MarkedAlert marked) {
+    private void add(MarkedAlert marked, Excerpt excerpt) {
         Alert alert = marked.alert();
-        Excerpt excerpt = recorded.readings(alert, null);
         zone = excerpt.isEmpty() ? zone : excerpt.header().zone();
         Instant end = marked.endOr(excerpt.to());
         for (Excerpt.Gap gap : excerpt.gapsBetween(alert.since(), end)) {
