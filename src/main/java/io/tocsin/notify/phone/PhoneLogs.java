@@ -184,7 +184,7 @@ final class PhoneLogs {
     /** Has the notifications that count as sent by a message delivered anew; nothing without the store. */
     Future<Void> reopen(String receiver, PhoneMessage message) {
         Set<String> alertIds = new HashSet<>(message.named.keySet());
-        alertIds.addAll(message.notices);
+        alertIds.addAll(message.notices.keySet());
         Context context = vertx.getOrCreateContext();
         Supplier<CompletionStage<Integer>> reopen = () -> store.outbox()
                 .reopen(receiver, alertIds, attempt -> PhoneResults.isOf(attempt, message), clock.instant());

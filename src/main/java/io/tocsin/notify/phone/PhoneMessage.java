@@ -11,7 +11,6 @@ import io.tocsin.tracking.Notification;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +29,8 @@ final class PhoneMessage {
     /** The alerts that it stands for by id, the most urgent first. */
     final Map<String, Named> named = new LinkedHashMap<>();
 
-    /** The ids of the alerts of which an SMS tells without asking for an answer. */
-    final List<String> notices = new ArrayList<>();
+    /** The revisions of which an SMS tells without asking for an answer, by the id of their alert; 0 if that is not known. */
+    final Map<String, Long> notices = new LinkedHashMap<>();
 
     /** The {@linkplain TestPage#id id} of the test page that it is; null for another message. */
     String testPage;
@@ -178,7 +177,7 @@ final class PhoneMessage {
                 ContactMethodKind.person(receiver),
                 kind,
                 lost ? SentMessage.Outcome.FAILED : reportedOutcome(),
-                named.isEmpty() ? notices : List.copyOf(named.keySet()),
+                List.copyOf(named.isEmpty() ? notices.keySet() : named.keySet()),
                 version);
     }
 
@@ -197,6 +196,11 @@ final class PhoneMessage {
     boolean covers(Notification notification) {
         Named one = named.get(notification.alertId());
         return one != null && one.role != Role.ADDED && one.revision >= notification.revision();
+    }
+
+    /** Whether it tells of this very notification without asking for an answer. */
+    boolean tells(Notification notice) {
+        return notices.getOrDefault(notice.alertId(), 0L) == notice.revision();
     }
 
     /** Whether it was made about an alert with at least this severity. */
@@ -244,7 +248,8 @@ final class PhoneMessage {
                 .put("unjudged", unjudged)
                 .put("awaits_callback", awaitsCallback)
                 .put("callback_refusal", callbackRefusal)
-                .put("notices", new JsonArray(notices))
+                .put("notices", new JsonArray(List.copyOf(notices.keySet())))
+                .put("notice_revisions", new JsonArray(List.copyOf(notices.values())))
                 .put("turn", turn)
                 .put("said", said)
                 .put("asks", asks)
@@ -266,7 +271,11 @@ final class PhoneMessage {
         message.unjudged = json.getBoolean("unjudged", false);
         message.awaitsCallback = json.getBoolean("awaits_callback", false);
         message.callbackRefusal = json.getString("callback_refusal");
-        json.getJsonArray("notices", new JsonArray()).forEach(alertId -> message.notices.add(alertId.toString()));
+        JsonArray notices = json.getJsonArray("notices", new JsonArray());
+        JsonArray revisions = json.getJsonArray("notice_revisions", new JsonArray());
+        for (int i = 0; i < notices.size(); i++) {
+            message.notices.put(notices.getString(i), i < revisions.size() ? revisions.getLong(i) : 0);
+        }
         message.turn = json.getInteger("turn");
         message.said = json.getString("said");
         message.asks = json.getBoolean("asks");

@@ -171,8 +171,12 @@ final class PhoneReceiver implements Receiver {
         }
         List<Notification> untold =
                 asking.stream().filter(one -> !earlier.decide(one)).toList();
-        if (untold.isEmpty() && (calls || notices.isEmpty())) {
-            return Future.succeededFuture(earlier.of(asking));
+        if (untold.isEmpty()
+                && (calls || notices.stream().allMatch(one -> earlier.told(one).isPresent()))) {
+            return Future.succeededFuture(
+                    asking.isEmpty()
+                            ? earlier.of(earlier.told(notices.getFirst()).orElseThrow(), notices)
+                            : earlier.of(asking));
         }
         HourlyLimit limit = new HourlyLimit(settings, log, now);
         Optional<DeliveryResult> held = limit.holdsBack(untold, due(waiting, now));
@@ -188,7 +192,7 @@ final class PhoneReceiver implements Receiver {
             due(waiting, now).forEach(one -> message.named.put(one.alertId(), named(one, Role.ASKED)));
         }
         if (!calls) {
-            notices.forEach(one -> message.notices.add(one.alertId()));
+            notices.forEach(one -> message.notices.put(one.alertId(), one.revision()));
         }
         return wording(message, asking, notices, log)
                 .compose(wording -> sender.send(message, number, true, wording))

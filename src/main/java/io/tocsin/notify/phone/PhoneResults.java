@@ -68,6 +68,13 @@ record PhoneResults(PhoneLog log, boolean calls, Instant now) {
         return log.covering(one).filter(PhoneMessage::reached).isPresent();
     }
 
+    /** The SMS that has brought a notice to the person, although its attempt may have ended without a result. */
+    Optional<PhoneMessage> told(Notification notice) {
+        return log.messages.stream()
+                .filter(message -> message.tells(notice) && message.reached())
+                .findFirst();
+    }
+
     private long missed(Notification one) {
         return log.messages.stream()
                 .filter(message -> !message.reached() && !message.state.failed() && message.covers(one))

@@ -187,15 +187,24 @@ final class PhoneFixture implements AutoCloseable {
 
     /** Resolves the alerts in the store, and sends nothing about that yet. */
     void resolveAll() {
-        List<Alert> resolved = alerts.values().stream()
-                .map(alert -> next(alert)
-                        .state(AlertState.RESOLVED)
-                        .resolution(new Resolution(clock.instant(), "back to normal", null))
-                        .alert())
-                .toList();
+        List<Alert> resolved = alerts.values().stream().map(this::resolved).toList();
         commit(ChangeKind.RESOLVED, Duration.ofDays(1), resolved)
                 .toCompletableFuture()
                 .join();
+    }
+
+    /** The alert of a node resolves, and its notification is due at once. */
+    void resolve(String node) {
+        commit(ChangeKind.RESOLVED, Duration.ZERO, List.of(resolved(alerts.get(id(node)))))
+                .toCompletableFuture()
+                .join();
+    }
+
+    private Alert resolved(Alert alert) {
+        return next(alert)
+                .state(AlertState.RESOLVED)
+                .resolution(new Resolution(clock.instant(), "back to normal", null))
+                .alert();
     }
 
     /** The resolved alert of a node fires again as the second one of its episode, of which nobody has been told yet. */

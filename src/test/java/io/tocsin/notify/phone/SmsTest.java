@@ -484,6 +484,43 @@ class SmsTest {
     }
 
     @Test
+    void noticeWhoseRequestGotNoResponseIsNotSentTwice() {
+        twilio.beforeResponse(FakeTwilio.Sms::deliver);
+        phone.fire("n1");
+        phone.awaitEmptyOutbox();
+        twilio.play(Fault.resetAfterAccepting());
+        phone.acknowledge("n1", "bob");
+        phone.awaitDispatcherSleep(ONE_COMMAND);
+        phone.pass(ONE_COMMAND);
+        phone.awaitAttempts("n1", 2, 1);
+        phone.pass(Duration.ofSeconds(2));
+        assertThat(phone.awaitResult("n1", 2).state()).isEqualTo(NotificationState.SENT);
+        assertThat(twilio.messages()).hasSize(2);
+
+        phone.resolve("n1");
+        assertThat(phone.awaitResult("n1", 3).state()).isEqualTo(NotificationState.SENT);
+        assertThat(twilio.messages())
+                .hasSize(3)
+                .last()
+                .matches(sms -> sms.body().contains("Resolved"));
+    }
+
+    @Test
+    void noticeThatAwaitsItsReceiptIsNotSentAgainByTheNextMember() {
+        phone.fire("n1");
+        arrives(1);
+        phone.resolve("n1");
+        FakeTwilio.Sms resolved = twilio.awaitSms(2);
+        phone.awaitSleep();
+        twilio.webhooks().loseReports();
+        resolved.deliver();
+
+        phone.takeOver();
+        assertThat(phone.awaitResult("n1", 2).state()).isEqualTo(NotificationState.SENT);
+        assertThat(twilio.messages()).hasSize(2);
+    }
+
+    @Test
     void stopSwitchesTheWayOffUntilStart() {
         assertThat(reply("Stop")).isEmpty();
         assertThat(phone.toldElsewhere).singleElement().asString().contains("STOP", "START");
