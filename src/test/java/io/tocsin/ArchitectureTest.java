@@ -539,6 +539,21 @@ class ArchitectureTest {
                 .containsExactlyInAnyOrderElementsOf(reasons.keySet());
     }
 
+    @Test
+    void noTestWaitsForTheCommonPool() {
+        assertThat(Stream.of("runAsync", "supplyAsync")
+                        .flatMap(method -> testsThatName(method).stream()
+                                .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                                .filter(call -> call.getName().equals(method)
+                                        && call.getTarget()
+                                                        .getRawParameterTypes()
+                                                        .size()
+                                                == 1))
+                        .map(call -> outermost(call.getOriginOwner()).getSimpleName()))
+                .as("all tests share its one thread; use OwnThread")
+                .isEmpty();
+    }
+
     /** A class that calls a method has its name in its file. Without the classes of libraries, as only calls are checked. */
     private static JavaClasses testsThatName(String method) {
         return ArchConfiguration.withThreadLocalScope(configuration -> {

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -33,8 +32,8 @@ class UnexpectedExceptionsTest {
 
     @Test
     void bugOfTheProductOnAnotherThreadEndsAWaitThatGetsItsResult() {
-        assertThatThrownBy(() -> await().untilAsserted(() ->
-                        CompletableFuture.supplyAsync(this::dividesByZeroLanes).get()))
+        assertThatThrownBy(() -> await().untilAsserted(
+                                () -> OwnThread.supply(this::dividesByZeroLanes).get()))
                 .hasRootCauseInstanceOf(ArithmeticException.class);
     }
 

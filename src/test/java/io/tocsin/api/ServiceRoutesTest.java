@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import io.tocsin.OwnThread;
 import io.tocsin.serve.Routes;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
@@ -171,7 +172,7 @@ class ServiceRoutesTest {
     void scrapeSucceedsWhileRowsAreReplaced() throws Exception {
         MultiGauge rows = MultiGauge.builder("tocsin.rows").register(api.metrics);
         AtomicBoolean over = new AtomicBoolean();
-        CompletableFuture<Void> replaced = CompletableFuture.runAsync(() -> {
+        CompletableFuture<Void> replaced = OwnThread.run(() -> {
             while (!over.get()) {
                 rows.register(
                         IntStream.range(0, 50)

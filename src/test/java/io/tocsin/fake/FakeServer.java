@@ -3,6 +3,7 @@ package io.tocsin.fake;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.OwnThread;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -20,7 +21,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -139,7 +139,7 @@ final class FakeServer {
                 send(request, body, response);
             } else {
                 // a thread of Vert.x must not wait for a future
-                Future.fromCompletionStage(CompletableFuture.runAsync(first), Vertx.currentContext())
+                Future.fromCompletionStage(OwnThread.run(first), Vertx.currentContext())
                         .onComplete(done -> send(request, body, response));
             }
         });

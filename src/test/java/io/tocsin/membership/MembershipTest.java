@@ -8,6 +8,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.instance.BuildInfoProvider;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.FreePorts;
+import io.tocsin.OwnThread;
 import io.tocsin.Slow;
 import io.tocsin.bus.Address;
 import io.vertx.core.Future;
@@ -144,7 +145,7 @@ class MembershipTest {
         Membership first;
         CompletableFuture<Void> closing;
         try (ServerSocket proxy = new ServerSocket(port, 50, InetAddress.getByName("127.0.0.1"))) {
-            closing = CompletableFuture.runAsync(() -> closeConnections(proxy));
+            closing = OwnThread.run(() -> closeConnections(proxy));
             first = members(FreePorts.free(), List.of("127.0.0.1:" + port));
             of(first.start());
             assertThat(first.size()).isEqualTo(1);

@@ -13,6 +13,7 @@ import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.multimap.impl.MultiMapService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.FreePorts;
+import io.tocsin.OwnThread;
 import io.tocsin.Slow;
 import io.tocsin.client.PatchedHazelcast;
 import io.tocsin.notify.LogCapture;
@@ -163,7 +164,7 @@ class RepairingClusterManagerTest {
         synchronized (here) {
             instances.get(1).getLifecycleService().terminate();
             await().until(() -> instances.get(0).getCluster().getMembers().size() == 1);
-            merging = CompletableFuture.runAsync(() -> here.stateChanged(new LifecycleEvent(LifecycleState.MERGING)));
+            merging = OwnThread.run(() -> here.stateChanged(new LifecycleEvent(LifecycleState.MERGING)));
             assertThatThrownBy(() -> merging.get(500, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         }
         merging.get(60, TimeUnit.SECONDS);

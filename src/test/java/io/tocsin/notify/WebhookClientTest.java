@@ -3,6 +3,7 @@ package io.tocsin.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.OwnThread;
 import io.tocsin.connect.ConnectFixtures;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
@@ -190,7 +191,7 @@ class WebhookClientTest {
     @Test
     void requestIsSentOnItsOwnEventLoopWhereverTheLeaseIsChecked(Vertx vertx) throws Exception {
         FakePagerDuty server = FakePagerDuty.start(vertx);
-        Executor later = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
+        Executor later = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, OwnThread.EXECUTOR);
         FencingCheck elsewhere = () -> Future.fromCompletionStage(CompletableFuture.supplyAsync(() -> true, later));
         List<Boolean> onEventLoop = new CopyOnWriteArrayList<>();
         JsonObject message = new JsonObject() {

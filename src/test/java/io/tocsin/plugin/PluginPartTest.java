@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.OwnThread;
 import io.tocsin.Slow;
 import io.tocsin.bus.Address;
 import io.tocsin.platform.clock.ManualClock;
@@ -334,7 +335,7 @@ class PluginPartTest {
         IntStream.range(0, BridgedEventBus.MAX_WAITING).forEach(i -> alert("storm"));
         await().until(() -> dropped() == 1);
 
-        CompletableFuture<Void> closed = CompletableFuture.runAsync(part::close, task -> new Thread(task).start());
+        CompletableFuture<Void> closed = OwnThread.run(part::close);
         stops.passing(Duration.ofSeconds(1))
                 .until(() -> closed.isDone() && !witness.thread().isAlive());
         assertThat(witness.seen()).contains("interrupted").doesNotContain("storm");

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.OwnThread;
 import io.tocsin.Slow;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
@@ -294,7 +295,7 @@ class DegradedModeTest {
     void claimFailsAtOnceDuringAnOutage() throws Exception {
         lock();
         CompletionStage<Void> commit = store.commit(SampleTransactions.of("main", epoch));
-        CompletableFuture<ClusterSnapshot> waits = CompletableFuture.supplyAsync(() -> store.claim("new"));
+        CompletableFuture<ClusterSnapshot> waits = OwnThread.supply(() -> store.claim("new"));
         outageOf(0);
         assertThatThrownBy(waits::join).hasMessageContaining("taking cluster new over failed");
         assertThatThrownBy(() -> store.claim("new"))
@@ -430,7 +431,7 @@ class DegradedModeTest {
         outageOf(6);
         await().until(() -> published.size() == 1);
         AtomicBoolean over = new AtomicBoolean();
-        CompletableFuture<Boolean> found = CompletableFuture.supplyAsync(() -> {
+        CompletableFuture<Boolean> found = OwnThread.supply(() -> {
             boolean always = true;
             while (always && !over.get()) {
                 always = subjects(1000).contains("n1");

@@ -6,6 +6,7 @@ import static io.tocsin.store.SampleTransactions.life;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.OwnThread;
 import io.tocsin.Release;
 import io.tocsin.model.AlertState;
 import io.tocsin.tracking.ChangeKind;
@@ -46,7 +47,7 @@ class LargeClaimTest {
 
     private void assertHeartbeatGoesOnDuringAClaim(PeerProcess next) throws Exception {
         long from = System.nanoTime();
-        CompletableFuture<ClusterSnapshot> claim = CompletableFuture.supplyAsync(() -> next.store.claim("main"));
+        CompletableFuture<ClusterSnapshot> claim = OwnThread.supply(() -> next.store.claim("main"));
         List<Long> waits = new ArrayList<>();
         while (!claim.isDone()) {
             long asked = System.nanoTime();
@@ -80,7 +81,7 @@ class LargeClaimTest {
             done(before.store.commit(SampleTransactions.of(
                     "main", epoch, change(life("main", "n1", 1, 1, AlertState.FIRING), ChangeKind.FIRED))));
             next.runFor(SharedStoreMode.SETTLE.plus(Duration.ofMillis(500)));
-            CompletableFuture<Boolean> late = CompletableFuture.supplyAsync(() -> written(before.store, epoch));
+            CompletableFuture<Boolean> late = OwnThread.supply(() -> written(before.store, epoch));
             // refused while the late transaction is open; the database ends it soon
             ClusterSnapshot taken = await().until(() -> next.store.claim("main"), Objects::nonNull);
             boolean inTime = late.join();

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.OwnThread;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
@@ -214,7 +215,7 @@ class LeaseTakeoverTest {
             for (int i = 0; i < 20; i++) {
                 String cluster = "c" + i;
                 List<CompletableFuture<Boolean>> racers = Stream.of(b, c)
-                        .map(racer -> CompletableFuture.supplyAsync(() -> wins(racer, cluster, start)))
+                        .map(racer -> OwnThread.supply(() -> wins(racer, cluster, start)))
                         .toList();
                 assertThat(racers.stream().filter(CompletableFuture::join)).hasSize(1);
                 assertThat(count("SELECT epoch FROM owner WHERE cluster = '" + cluster + "'"))

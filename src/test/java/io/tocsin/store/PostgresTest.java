@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.OwnThread;
 import io.tocsin.Slow;
 import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.AlertState;
@@ -197,7 +198,7 @@ class PostgresTest {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             PostgresSettings server = with(PostgresServer.database(), "t", "SECRETMARK", silent.getLocalPort(), "t");
             // without a time limit it would wait for ever
-            assertThat(CompletableFuture.supplyAsync(() -> open(server)))
+            assertThat(OwnThread.supply(() -> open(server)))
                     .failsWithin(Duration.ofMinutes(2))
                     .withThrowableOfType(ExecutionException.class)
                     .withCauseInstanceOf(StoreException.class)

@@ -3,6 +3,7 @@ package io.tocsin.bench.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tocsin.OwnThread;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +37,7 @@ class HttpConnectionTest {
 
     /** Answers each request with these bytes, sent one by one. */
     private CompletableFuture<String> answer(int requestLength, String... answers) {
-        return CompletableFuture.supplyAsync(() -> {
+        return OwnThread.supply(() -> {
             try (Socket socket = server.accept()) {
                 socket.setTcpNoDelay(true);
                 InputStream in = socket.getInputStream();

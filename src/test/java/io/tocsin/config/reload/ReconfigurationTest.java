@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.OwnThread;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
@@ -204,7 +205,7 @@ class ReconfigurationTest {
             Settings next = settings(FORMER.replace("  bob:", "  cat: {type: log}\n  bob:"));
             await().until(reconfiguration.apply(next).toCompletableFuture()::isDone);
             assertThat(reconfiguration.inForce()).isSameAs(next);
-            await().until(CompletableFuture.runAsync(reconfiguration::close)::isDone);
+            await().until(OwnThread.run(reconfiguration::close)::isDone);
             assertThat(waiting).as("reviews do not pile up").hasValue(1);
         } finally {
             answers.complete(null);

@@ -3,6 +3,7 @@ package io.tocsin.it.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.OwnThread;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.Fault;
 import io.tocsin.it.ProcessAppliance;
@@ -105,7 +106,7 @@ final class FrozenMember {
             blocker.execute(BLOCK_INSERTS);
             while (true) {
                 String node = "within" + reports.size();
-                reports.put(node, CompletableFuture.runAsync(() -> scenario.report(node, "unhealthy")));
+                reports.put(node, OwnThread.run(() -> scenario.report(node, "unhealthy")));
                 await().pollInterval(Duration.ofMillis(2))
                         .until(() -> writers(observer, "wait_event_type = 'Lock'") > 0);
                 owner.freeze();

@@ -8,6 +8,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
+import io.tocsin.OwnThread;
 import io.tocsin.Slow;
 import io.tocsin.api.access.AccountChanges;
 import io.tocsin.client.MemberKey;
@@ -56,7 +57,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -724,7 +724,7 @@ class MembersInOneProcessTest {
                     .put("node", blocker.node())
                     .put("name", "x" + number)
                     .put("value", 1);
-            CompletableFuture.runAsync(() -> first.post("/api/v1/telemetry", blocking));
+            OwnThread.run(() -> first.post("/api/v1/telemetry", blocking));
             int lost = number;
             if (number < 4) {
                 await().until(() -> first.metric("tocsin_lane_threads_replaced_total") >= lost);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Appliance;
+import io.tocsin.OwnThread;
 import io.tocsin.Release;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
@@ -83,7 +84,7 @@ class OracleIT {
                         "routing/pagerduty")
                 .withTimes("2s", "3s")
                 .folder();
-        CompletableFuture<Outcome> undisturbed = CompletableFuture.supplyAsync(() -> runUndisturbed(rules));
+        CompletableFuture<Outcome> undisturbed = OwnThread.supply(() -> runUndisturbed(rules));
         Outcome found = runWithKills(rules);
         Outcome expected = undisturbed.get(2L + STEPS, TimeUnit.MINUTES);
         System.out.println("OracleIT " + expected.alerts().size() + " alerts, "

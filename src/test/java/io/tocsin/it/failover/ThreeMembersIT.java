@@ -3,6 +3,7 @@ package io.tocsin.it.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.OwnThread;
 import io.tocsin.Release;
 import io.tocsin.Slow;
 import io.tocsin.cli.rules.template.RuleKind;
@@ -166,8 +167,7 @@ class ThreeMembersIT {
         owner.kill();
         long killed = System.nanoTime();
 
-        CompletableFuture<Void> large =
-                CompletableFuture.runAsync(() -> reportInLargeRequest(otherThan(owner), "after-large"));
+        CompletableFuture<Void> large = OwnThread.run(() -> reportInLargeRequest(otherThan(owner), "after-large"));
         scenario.report("after", "unhealthy");
         await().pollInterval(Duration.ofMillis(10)).until(() -> scenario.hasIncident("after"));
         System.out.println("ThreeMembersIT owner killed → next alert at PagerDuty, ms: "

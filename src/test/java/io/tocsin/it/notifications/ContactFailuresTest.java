@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
+import io.tocsin.OwnThread;
 import io.tocsin.Releases;
 import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
@@ -438,7 +439,7 @@ class ContactFailuresTest {
         assertThat(awaitFailure("ann/all", "warning").getString("message")).contains("30034");
 
         twilio.beforeResponse(sms -> {});
-        CompletableFuture<HttpCaller.Answer> tested = CompletableFuture.supplyAsync(() -> test("ann/sms"));
+        CompletableFuture<HttpCaller.Answer> tested = OwnThread.supply(() -> test("ann/sms"));
         eventually(() -> assertThat(tested).isDone());
         assertThat(tested.get().json().getString("answer")).contains("no receipt");
         assertThat(status("ann/sms").getString("problem")).contains("30034");
@@ -482,7 +483,7 @@ class ContactFailuresTest {
 
         twilio.works();
         clock.advance(Duration.ofSeconds(1));
-        CompletableFuture<HttpCaller.Answer> tested = CompletableFuture.supplyAsync(() -> test("bob/sms"));
+        CompletableFuture<HttpCaller.Answer> tested = OwnThread.supply(() -> test("bob/sms"));
         eventually(
                 () -> assertThat(twilio.messages()).anyMatch(sms -> sms.body().contains("test")));
         twilio.messages().forEach(FakeTwilio.Sms::deliver);

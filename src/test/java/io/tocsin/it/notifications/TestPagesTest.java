@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
+import io.tocsin.OwnThread;
 import io.tocsin.Slow;
 import io.tocsin.cli.CliFixture;
 import io.tocsin.config.ConfigLoader;
@@ -434,8 +435,7 @@ class TestPagesTest {
         assertThat(unanswered.code()).isEqualTo(1);
         assertThat(unanswered.err()).contains("eve has not responded");
 
-        CompletableFuture<CliFixture.Result> ring = CompletableFuture.supplyAsync(
-                () -> run("oncall", "ring", "ann", "--wait"), task -> new Thread(task).start());
+        CompletableFuture<CliFixture.Result> ring = OwnThread.supply(() -> run("oncall", "ring", "ann", "--wait"));
         Message test = message("ann", TEST_PAGE);
         await().until(() -> http.get("/api/v1/oncall/people/ann").body().contains("delivered"));
         tocsin.close();

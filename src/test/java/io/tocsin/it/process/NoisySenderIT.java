@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.LauncherFlags;
+import io.tocsin.OwnThread;
 import io.tocsin.Release;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.it.PackagedJar;
@@ -137,7 +138,7 @@ class NoisySenderIT {
     /** Sends the faults of new servers while some input arrives and after it, and waits for their pages. */
     private void newServersPageDuring(Runnable input) {
         int first = servers;
-        CompletableFuture<Void> sent = CompletableFuture.runAsync(input);
+        CompletableFuture<Void> sent = OwnThread.run(input);
         sendFaults();
         sent.join();
         sendFaults();

@@ -3,6 +3,7 @@ package io.tocsin.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Appliance;
+import io.tocsin.OwnThread;
 import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
@@ -118,8 +119,7 @@ class StuckRuleTest {
     /** Sends telemetry on which a rule does not return. */
     private CompletableFuture<HttpCaller.Answer> sendBlocking(JsonObject message) {
         int before = blocker.waits();
-        CompletableFuture<HttpCaller.Answer> answer =
-                CompletableFuture.supplyAsync(() -> http.post("/api/v1/telemetry", message));
+        CompletableFuture<HttpCaller.Answer> answer = OwnThread.supply(() -> http.post("/api/v1/telemetry", message));
         await().until(() -> blocker.waits() > before);
         return answer;
     }
@@ -289,7 +289,7 @@ class StuckRuleTest {
         CompletableFuture<HttpCaller.Answer> answer = sendBlocking(metric("c0", "x", blocker.node()));
         Files.writeString(folder.resolve("rules/threshold/named.drl"), HEADER + RULE.formatted("x", MATCHING));
         CompletableFuture<HttpCaller.Answer> reload =
-                CompletableFuture.supplyAsync(() -> http.post("/-/reload?force=true", new JsonObject()));
+                OwnThread.supply(() -> http.post("/-/reload?force=true", new JsonObject()));
         // the lanes get the rules as soon as these are stored
         await().until(() -> storedRuleSets() == 2);
         assertRefused(answer);

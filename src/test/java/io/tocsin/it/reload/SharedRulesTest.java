@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.OwnThread;
 import io.tocsin.Slow;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
@@ -97,7 +98,7 @@ class SharedRulesTest {
     }
 
     private CompletableFuture<PackagedJar.Result> reloadInBackground(LocalAppliance member) {
-        return CompletableFuture.supplyAsync(() -> reload(member), task -> new Thread(task).start());
+        return OwnThread.supply(() -> reload(member));
     }
 
     private PackagedJar.Result push(LocalAppliance member) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.OwnThread;
 import io.tocsin.Slow;
 import io.tocsin.api.access.AccountChanges;
 import io.tocsin.bench.process.MemberClient.Answer;
@@ -265,7 +266,7 @@ class IncomingWebhooksTest {
         String path = pathOf(tocsin, "sentry");
         String body = sample("sentry-start");
         try (StoreLock lock = StoreLock.on(tocsin.data().resolve("tocsin.db"))) {
-            CompletableFuture<Answer> answer = CompletableFuture.supplyAsync(() -> post(tocsin, path, body));
+            CompletableFuture<Answer> answer = OwnThread.supply(() -> post(tocsin, path, body));
             await().until(() -> tocsin.output().contains("cannot be written"));
             tocsin.skipping(120).until(answer::isDone);
             assertThat(answer.get().status()).isEqualTo(503);

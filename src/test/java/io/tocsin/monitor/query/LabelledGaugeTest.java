@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.tocsin.OwnThread;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,7 +25,7 @@ class LabelledGaugeTest {
     @Test
     void scrapeSucceedsWhileValuesAreReplaced() throws Exception {
         AtomicBoolean done = new AtomicBoolean();
-        CompletableFuture<Void> replacing = CompletableFuture.runAsync(() -> {
+        CompletableFuture<Void> replacing = OwnThread.run(() -> {
             for (int i = 0; !done.get(); i++) {
                 gauge.set("member", Map.of("a", i, "b", i, "c", i, "d", i));
             }
