@@ -154,6 +154,8 @@ class ReplayedDeliveriesTest {
 
     private void recover(String component, String id) {
         report(component, "healthy");
+        // until the end is stored, nothing is pending for an alert that is acknowledged
+        time.skipping(Duration.ofSeconds(3)).until(() -> received("ann-chat").contains(component + " resolved"));
         awaitDeliveries(id);
     }
 
