@@ -105,13 +105,20 @@ final class FaultAttribution {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
+    /** Whether the latest report of a receiver, which may be null, is of an outage through which it is still retried. */
+    static boolean isRetried(ReceiverReport latest, Instant now) {
+        return latest != null
+                && !latest.health().up()
+                && latest.health().fault() == Fault.OUTAGE
+                && latest.at().plus(RETRIED_WITHIN).isAfter(now);
+    }
+
     /** A later delivery at the same service may mean that a failure is over, which only the next attempt can tell. */
     private static boolean stillFails(Use one, List<Use> uses, Instant now) {
         ReceiverReport report = one.streak.latest;
         return !report.health().up()
                 && !report.at().equals(ReceiverReport.UNDATED)
-                && (one.fault() != Fault.OUTAGE
-                        || report.at().plus(RETRIED_WITHIN).isAfter(now))
+                && (one.fault() != Fault.OUTAGE || isRetried(report, now))
                 && uses.stream()
                         .noneMatch(other -> other.streak.workedAt.isAfter(report.at())
                                 && affects(one.method, report, other.method));

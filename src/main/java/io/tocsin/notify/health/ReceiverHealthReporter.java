@@ -147,12 +147,19 @@ public final class ReceiverHealthReporter {
     synchronized boolean overrules(String receiver, String problem) {
         return methods.get()
                 .find(receiver)
-                .filter(method -> failures.stream()
-                        .anyMatch(one -> problem == null
-                                // the devices are in order after an attempt that has met an outage
-                                ? one.method().receiver().equals(receiver) && FailureMarks.isPushMarkedHere(method)
-                                : one.blame() == Blame.EVERYBODY && one.affects(method) && one.explains(problem)))
+                .filter(method -> problem == null
+                        // the devices are in order after an attempt that has met an outage
+                        ? FailureMarks.isPushMarkedHere(method) && mayStillFail(receiver)
+                        : failures.stream()
+                                .anyMatch(one ->
+                                        one.blame() == Blame.EVERYBODY && one.affects(method) && one.explains(problem)))
                 .isPresent();
+    }
+
+    /** Also after a delivery to another person, as the report on the devices can overtake that of the next failed attempt. */
+    private boolean mayStillFail(String receiver) {
+        return FaultAttribution.isRetried(known.get(receiver), clock.instant())
+                || failures.stream().anyMatch(one -> one.method().receiver().equals(receiver));
     }
 
     /** Ends the failure of a receiver whose SMS is found to have arrived after the attempt is over. */
