@@ -74,6 +74,7 @@ public final class FakePushService {
         private final AtomicInteger requests = new AtomicInteger();
         private volatile boolean expired;
         private volatile boolean refusing;
+        private volatile boolean down;
         private volatile Instant blockedUntil = Instant.MIN;
 
         private Device(String serverKey) throws GeneralSecurityException {
@@ -120,6 +121,11 @@ public final class FakePushService {
         /** Has the service answer 403 to all messages, as it does if the sender's clock is wrong. */
         public void refuses(boolean all) {
             refusing = all;
+        }
+
+        /** Has the service answer 500 to all messages for this subscription. */
+        public void down(boolean all) {
+            down = all;
         }
 
         /** Ends the subscription: the service answers 410 from now on. */
@@ -177,6 +183,9 @@ public final class FakePushService {
         if (fault != null) {
             fault.blocksUntil(now).ifPresent(until -> device.blockedUntil = until);
             return fault;
+        }
+        if (device.down) {
+            return Fault.serverError();
         }
         if (device.refusing) {
             return Fault.answer(403, "the token has expired");

@@ -1,6 +1,7 @@
 package io.tocsin.it.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
@@ -18,6 +19,7 @@ import io.tocsin.fake.Fault;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
+import io.tocsin.platform.call.Port;
 import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -29,6 +31,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -371,16 +374,34 @@ class ContactFailuresTest {
     void outageOfOnePersonsPushServiceMarksThatPersonUntilADelivery() throws Exception {
         start("bob: {ways: [push]}", "ann: {ways: [push]}");
         FakePushService.Device device = subscribe("ann");
-        device.play(Collections.nCopies(12, Fault.serverError()).toArray(Fault[]::new));
-        subscribe("bob");
+        device.down(true);
+        FakePushService.Device other = subscribe("bob");
+        // if the notice of his shift came after her first failures, it would show at once that the service works
+        passUntil(() -> !other.received().isEmpty());
+
         notify("ann");
-        clock.passing(Duration.ofSeconds(5)).until(() -> hasFailure("push/service"));
+        passUntil(() -> hasFailure("push/service"));
         notify("bob");
-        clock.passing(Duration.ofSeconds(5)).until(() -> hasFailure("ann/all"));
-        clock.passing(Duration.ofSeconds(5)).until(() -> device.requests() >= 11);
-        awaitFailure("ann/all", "warning");
-        clock.passing(Duration.ofSeconds(10)).until(() -> failures().isEmpty());
+        passUntil(() -> hasFailure("ann/all"));
+        String id = awaitFailure("ann/all", "warning").getString("id");
+        passUntil(() -> other.received().stream()
+                .anyMatch(one -> one.json().getString("title").contains("ann/all")));
+        int tried = device.requests();
+        passUntil(() -> device.requests() >= Math.max(11, tried + 2));
+        assertThat(awaitFailure("ann/all", "warning").getString("id")).isEqualTo(id);
+
+        device.down(false);
+        passUntil(() -> failures().isEmpty());
+        assertThat(device.received()).isNotEmpty();
         assertNobodyIsMarked("ann", "bob");
+    }
+
+    /** Lets time pass quickly, except that no call within the appliance runs out of it. */
+    private void passUntil(BooleanSupplier condition) {
+        await().pollInterval(Duration.ofMillis(20)).until(() -> {
+            clock.advanceUnlessDue(Duration.ofSeconds(5), Port.class);
+            return condition.getAsBoolean();
+        });
     }
 
     @Test
