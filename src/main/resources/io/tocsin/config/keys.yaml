@@ -655,6 +655,7 @@ configuration:
       counters: {list: true, about: counters whose names do not end with _total}
       gauges: {list: true, about: "gauges that are declared as counters, or whose names end with _count, _sum or _total"}
       drop: {list: true, about: metrics that become no readings of their own}
+      keep: {list: true, about: "metrics or selectors that become readings although a mapping drops them"}
       one_per_node: {list: true, about: metrics of an exporter that runs once on a node}
       buckets: {list: true, about: buckets of histograms that are kept as counters}
       background: {list: true, about: histograms and summaries of operations that no caller waits for}

@@ -112,6 +112,7 @@ public abstract class EndOfSeriesCases {
                         List.of(),
                         List.of(),
                         List.of(),
+                        List.of(),
                         List.of()));
     }
 

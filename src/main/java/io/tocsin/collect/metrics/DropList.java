@@ -81,6 +81,11 @@ public final class DropList {
         return names.test(name);
     }
 
+    /** Whether an entry of either kind names a series. */
+    boolean has(String name, Map<String, String> labels) {
+        return hasAllOf(name) || selects(name, labels);
+    }
+
     /** Whether a selector matches a series. */
     public boolean selects(String name, Map<String, String> labels) {
         return !selectors.isEmpty() && selectors.stream().anyMatch(selector -> selector.test(name, labels));

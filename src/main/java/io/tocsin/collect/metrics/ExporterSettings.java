@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param ownNode metrics whose label {@code node} is the exporter's own, and names no node of Tocsin
  * @param ownCluster the same for the label {@code cluster}
  * @param gauges metrics that are gauges although their names end with {@code _count} or the like, or they are declared as counters
+ * @param keep metrics, or series by a selector, that become readings although {@code drop} names them
  * @param programs how the exporter of each program is found
  */
 public record ExporterSettings(
@@ -39,6 +40,7 @@ public record ExporterSettings(
         List<String> ownNode,
         List<String> ownCluster,
         List<String> gauges,
+        List<String> keep,
         List<Program> programs) {
     /**
      * The metrics in which node_exporter and windows_exporter describe the host that they run on. A target that has one proves
@@ -55,7 +57,7 @@ public record ExporterSettings(
     /** No exporter is known. */
     public static final ExporterSettings NONE = new ExporterSettings(
             List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
-            List.of(), List.of(), List.of(), List.of());
+            List.of(), List.of(), List.of(), List.of(), List.of());
 
     public ExporterSettings {
         counters = List.copyOf(counters);
@@ -70,6 +72,7 @@ public record ExporterSettings(
         ownNode = List.copyOf(ownNode);
         ownCluster = List.copyOf(ownCluster);
         gauges = List.copyOf(gauges);
+        keep = List.copyOf(keep);
         programs = List.copyOf(programs);
     }
 
@@ -77,7 +80,7 @@ public record ExporterSettings(
     static ExporterSettings of(List<Program> programs) {
         List<String> none = List.of();
         return new ExporterSettings(
-                none, none, none, none, List.of(), none, none, List.of(), none, none, none, none, programs);
+                none, none, none, none, List.of(), none, none, List.of(), none, none, none, none, none, programs);
     }
 
     /** These and others. */
@@ -95,6 +98,7 @@ public record ExporterSettings(
                 joined(ownNode, more.ownNode),
                 joined(ownCluster, more.ownCluster),
                 joined(gauges, more.gauges),
+                joined(keep, more.keep),
                 joined(programs, more.programs));
     }
 

@@ -33,7 +33,7 @@ final class MetricNames {
      * The rules for one name.
      *
      * @param counter whether it is a counter, as far as the name tells
-     * @param dropped whether its samples become no readings of their own
+     * @param dropped whether none of its samples become readings of their own
      * @param onePerNode whether job and instance distinguish no series
      * @param waiting who waits for its operations
      * @param sign how it tells whether a scrape is healthy; null if it does not
@@ -80,6 +80,8 @@ final class MetricNames {
     private final Predicate<String> gauges;
     private final Predicate<String> gaugeParts;
     private final DropList dropped;
+    private final DropList kept;
+    private final Predicate<String> partlyKept;
     private final Predicate<String> onePerNode;
     private final Predicate<String> background;
     private final Predicate<String> foreground;
@@ -98,6 +100,10 @@ final class MetricNames {
                 .filter(pattern -> pattern.endsWith("_count") || pattern.endsWith("_sum"))
                 .toList());
         this.dropped = new DropList(settings.drop());
+        this.kept = new DropList(settings.keep());
+        this.partlyKept = anyOf(settings.keep().stream()
+                .map(entry -> entry.split("\\{", 2)[0].strip())
+                .toList());
         this.onePerNode = anyOf(settings.onePerNode());
         this.background = anyOf(settings.background());
         this.foreground = anyOf(settings.foreground());
@@ -112,7 +118,7 @@ final class MetricNames {
         if (known == null) {
             known = new Rule(
                     CounterRate.isCounter(name) || counters.test(name),
-                    dropped.hasAllOf(name),
+                    dropped.hasAllOf(name) && !partlyKept.test(name),
                     onePerNode.test(name),
                     background.test(name) ? Waiting.NOBODY : foreground.test(name) ? Waiting.USERS : Waiting.UNKNOWN,
                     name,
@@ -129,7 +135,7 @@ final class MetricNames {
 
     /** Whether a series becomes no reading of its own. */
     boolean isDropped(Rule rule, Map<String, String> labels) {
-        return rule.dropped() || dropped.selects(rule.name(), labels);
+        return rule.dropped() || dropped.has(rule.name(), labels) && !kept.has(rule.name(), labels);
     }
 
     /**

@@ -550,6 +550,7 @@ class ScrapeVerticleTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of()));
         await().until(() -> {
             List<HealthCheck> scrapes = router.all(HealthCheck.class);
