@@ -81,6 +81,11 @@ public record Finding(
         return start(alertType, windowOrTotal.subject(), windowOrTotal.node(), windowOrTotal.labels());
     }
 
+    /** A finding about a group of series; takes over its labels. */
+    public static Finding of(String alertType, LabelGroup group) {
+        return start(alertType, group.subject(), group.node(), group.labels());
+    }
+
     /** A finding about the series or alert of an event; takes over its labels. */
     public static Finding of(String alertType, TimedEvent event) {
         return start(alertType, event.subject(), event.node(), event.labels());
@@ -285,6 +290,23 @@ public record Finding(
         Map<String, String> more = new LinkedHashMap<>(labels);
         more.put(name, value);
         return with(context, more, holdFor, quietFor);
+    }
+
+    /**
+     * Has routes, inhibitions and silences take its alert for one that Prometheus has sent. So it gets no labels of its node, and its
+     * {@code instance} also where that only repeats the node.
+     *
+     * @param severityLabel the label {@code severity}, such as {@code page}; empty for none
+     */
+    public Finding asSent(String severityLabel) {
+        Map<String, String> more = new LinkedHashMap<>(labels);
+        if (node != null && !labels.containsKey(PrometheusLabels.NODE)) {
+            more.putIfAbsent(PrometheusLabels.INSTANCE, node);
+        }
+        if (!severityLabel.isEmpty()) {
+            more.put("severity", severityLabel);
+        }
+        return with(context, more, holdFor, quietFor).context(SentLabels.MARK, true);
     }
 
     /** How long the finding must hold before the alert fires, such as {@code 30s}. */

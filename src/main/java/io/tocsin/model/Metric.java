@@ -62,7 +62,7 @@ public record Metric(Head head, String name, double value, CounterStep counter) 
      * future, does not show that anything has happened, so it is as old as 1970 and exceeds every maximum.
      */
     public double ageSeconds() {
-        return Math.max(0, observedSeconds() - (hasNoAge() ? 0 : epochSeconds()));
+        return Math.max(0, Rules.timeOf(this) - (hasNoAge() ? 0 : epochSeconds()));
     }
 
     /** The {@link #ageSeconds} for a message: {@code 2 hours 5 minutes}, or {@code an unknown time} for a value such as 0. */
@@ -75,7 +75,7 @@ public record Metric(Head head, String name, double value, CounterStep counter) 
      * of 0 or less means that there is no such time, and gives NaN, which crosses no limit.
      */
     public double secondsLeft() {
-        return value <= 0 ? Double.NaN : epochSeconds() - observedSeconds();
+        return value <= 0 ? Double.NaN : epochSeconds() - Rules.timeOf(this);
     }
 
     private boolean hasNoAge() {
@@ -88,9 +88,5 @@ public record Metric(Head head, String name, double value, CounterStep counter) 
             seconds /= 1000;
         }
         return seconds;
-    }
-
-    private double observedSeconds() {
-        return head.receivedAt() == null ? Double.NaN : head.order().toEpochMilli() / 1000.0;
     }
 }

@@ -417,6 +417,40 @@ public final class Rules {
         return source.labels().getOrDefault(name, name.equals("node") ? given(source.node(), "") : "");
     }
 
+    /** A label of a reading, window, total or group as Prometheus has it. It differs for {@code instance}, {@code node} and {@code cluster}. */
+    public static String promLabel(Object series, String name) {
+        return PrometheusLabels.label(series, name);
+    }
+
+    /** The group of a reading, window or total by some of its labels, as with {@code by} and {@code on} in PromQL. */
+    public static LabelGroup by(Object series, String... names) {
+        return PrometheusLabels.by(series, List.of(names));
+    }
+
+    /** Its group by its node and all other labels than these, as with {@code without} and {@code ignoring} in PromQL. */
+    public static LabelGroup without(Object series, String... names) {
+        return PrometheusLabels.without(series, List.of(names));
+    }
+
+    /** Whether two series have the same labels, apart from those that name the replica of a Prometheus. Compare the nodes too. */
+    public static boolean sameLabels(Map<String, String> labels, Map<String, String> other) {
+        return PrometheusLabels.areSame(labels, other);
+    }
+
+    /** The {@code up} of Prometheus: 1 or 0 for the check of a scrape, by Tocsin or a Prometheus, and NaN for any other check. */
+    public static double up(HealthCheck check) {
+        boolean ofScrape =
+                check.checkName().equals("scrape") || check.checkName().equals(label(check, "job"));
+        return !ofScrape ? Double.NaN : check.result() == CheckResult.PASS ? 1 : 0;
+    }
+
+    /** When a reading was observed, in seconds since 1970; NaN for one that a rule has concluded. */
+    public static double timeOf(Reading reading) {
+        return reading.receivedAt() == null
+                ? Double.NaN
+                : reading.head().order().toEpochMilli() / 1000.0;
+    }
+
     /**
      * One number divided by another, with decimals also for whole numbers.
      *
@@ -426,6 +460,11 @@ public final class Rules {
         return dividend == null || divisor == null || divisor.doubleValue() == 0
                 ? Double.NaN
                 : dividend.doubleValue() / divisor.doubleValue();
+    }
+
+    /** One number divided by another as in PromQL: infinite if only the divisor is zero, and NaN if both are. */
+    public static double divide(double dividend, double divisor) {
+        return dividend / divisor;
     }
 
     /** Whether labels include all of another set, which may be empty. */
@@ -473,6 +512,11 @@ public final class Rules {
     /** The same for the series of a window, or the group of a total. */
     public static String whichSeries(Statistics windowOrTotal) {
         return whichSeries(windowOrTotal.labels(), windowOrTotal.node());
+    }
+
+    /** The same for a group of series. */
+    public static String whichSeries(LabelGroup group) {
+        return whichSeries(group.labels(), group.node());
     }
 
     private static String whichSeries(Map<String, String> all, String node) {

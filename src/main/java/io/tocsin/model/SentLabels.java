@@ -1,6 +1,7 @@
 package io.tocsin.model;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -18,6 +19,9 @@ public final class SentLabels {
 
     /** The labels that Tocsin fills in if the sender has left them out. */
     public static final List<String> FILLED_IN = List.of("severity", "cluster", "node", "subject");
+
+    /** In the context of a finding that counts {@linkplain Finding#asSent as sent}. */
+    static final String MARK = "as_sent";
 
     private SentLabels() {}
 
@@ -57,6 +61,32 @@ public final class SentLabels {
         Map<String, String> found = new HashMap<>(labels);
         found.keySet().retainAll(FILLED_IN);
         return found;
+    }
+
+    /** What becomes {@link Symptom#sent} of the alert of a finding, which may count {@linkplain Finding#asSent as sent}; else as by its type. */
+    public static Map<String, String> of(Finding finding, List<Object> facts) {
+        if (!finding.context().containsKey(MARK)) {
+            return of(finding.alertType(), facts);
+        }
+        Map<String, String> sent = among(finding.labels());
+        for (Object fact : facts) {
+            if (finding.node() != null && finding.node().equals(PrometheusLabels.node(fact))) {
+                sent.putIfAbsent(PrometheusLabels.NODE, PrometheusLabels.label(fact, PrometheusLabels.NODE));
+                sent.putIfAbsent(PrometheusLabels.CLUSTER, PrometheusLabels.label(fact, PrometheusLabels.CLUSTER));
+            }
+        }
+        sent.values().removeIf(String::isEmpty);
+        return sent;
+    }
+
+    /** The context of a finding as people see it at its alert. */
+    public static Map<String, Object> withoutMark(Map<String, Object> context) {
+        if (!context.containsKey(MARK)) {
+            return context;
+        }
+        Map<String, Object> shown = new LinkedHashMap<>(context);
+        shown.remove(MARK);
+        return shown;
     }
 
     /**

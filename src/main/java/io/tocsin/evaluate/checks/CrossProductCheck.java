@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.checks;
 
+import io.tocsin.evaluate.parse.AggregateText;
 import io.tocsin.evaluate.parse.DrlText;
 import io.tocsin.evaluate.parse.FactGraph;
 import io.tocsin.evaluate.parse.FactPattern;
@@ -156,14 +157,12 @@ final class CrossProductCheck {
     /** Adds the variables of each accumulate over joined facts: its result belongs to them. */
     private static void addAccumulated(RuleOutline rule, Set<String> joined) {
         DrlText text = rule.text();
-        int at = text.find("accumulate", rule.when(), rule.then());
-        while (at >= 0) {
-            int end = text.closing(text.skipSpaces(at + "accumulate".length(), rule.then()), rule.then());
-            Set<String> accumulated = variables(text.code().subSequence(at, end));
+        for (AggregateText aggregate : AggregateText.in(text, new DrlText.Section(rule.when(), rule.then()))) {
+            Set<String> accumulated = variables(text.code()
+                    .subSequence(aggregate.whole().start(), aggregate.whole().end()));
             if (accumulated.stream().anyMatch(joined::contains)) {
                 joined.addAll(accumulated);
             }
-            at = text.find("accumulate", end, rule.then());
         }
     }
 }

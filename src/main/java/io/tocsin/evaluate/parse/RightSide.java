@@ -213,7 +213,7 @@ public final class RightSide {
         for (Call call : calls(names)) {
             String literal = call.argument(index).literal();
             if (literal != null && !literal.isEmpty()) {
-                literals.add(literal);
+                literals.add(literal.replace("\\\"", "\"").replace("\\\\", "\\"));
             }
         }
         return literals;

@@ -25,8 +25,9 @@ public final class RuleSymbols {
                     .split(" "));
 
     /** Helpers whose names were free in an earlier release. A function of such a name takes the helper's place, so its folder still loads. */
-    private static final Set<String> REPLACEABLE =
-            Set.of("asSize", "asDecimalSize", "asDuration", "asPercent", "sameTarget");
+    private static final Set<String> REPLACEABLE = Set.of(
+            ("asSize asDecimalSize asDuration asPercent sameTarget promLabel by without sameLabels divide up timeOf")
+                    .split(" "));
 
     private static final Pattern NAME = Pattern.compile("(?<![\\w$.#])[A-Za-z_$][\\w$]*");
     private static final Pattern CONSTANT = Pattern.compile("\\s*\\.\\s*([A-Z][A-Z0-9_]*)\\b(?!\\s*\\()");

@@ -13,13 +13,16 @@ import java.util.stream.Collectors;
 /**
  * The column {@code add_labels} of a limit table, such as {@code team=db tier="front end"}.
  *
- * @param byName the labels that the alerts of a row get; each replaces a label of the series with its name
+ * @param byName the labels that the alerts of a row get; each replaces a label of the series with its name. With
+ *     {@code severity} among them, the alerts count {@linkplain Finding#asSent as sent}
  */
 public record AddedLabels(Map<String, String> byName) {
     static final AddedLabels NONE = new AddedLabels(Map.of());
 
     /** As labels, these would hide the fields of an alert from silences and routes. */
-    private static final List<String> FIELDS = List.of("alertname", "cluster", "node", "severity", "subject");
+    private static final List<String> FIELDS = List.of("alertname", "cluster", "node", "subject");
+
+    private static final String SEVERITY = "severity";
 
     public AddedLabels {
         byName = Collections.unmodifiableMap(new TreeMap<>(byName));
@@ -51,7 +54,9 @@ public record AddedLabels(Map<String, String> byName) {
     Finding on(Finding finding) {
         Finding labelled = finding;
         for (Map.Entry<String, String> label : byName.entrySet()) {
-            labelled = labelled.label(label.getKey(), label.getValue());
+            labelled = label.getKey().equals(SEVERITY)
+                    ? labelled.asSent(label.getValue())
+                    : labelled.label(label.getKey(), label.getValue());
         }
         return labelled;
     }
@@ -59,7 +64,9 @@ public record AddedLabels(Map<String, String> byName) {
     /** The calls by which a rule in DRL adds them. */
     String calls() {
         return byName.entrySet().stream()
-                .map(one -> ".label(" + LimitDrl.quoted(one.getKey()) + ", " + LimitDrl.quoted(one.getValue()) + ")")
+                .map(one ->
+                        (one.getKey().equals(SEVERITY) ? ".asSent(" : ".label(" + LimitDrl.quoted(one.getKey()) + ", ")
+                                + LimitDrl.quoted(one.getValue()) + ")")
                 .collect(Collectors.joining());
     }
 }

@@ -210,7 +210,8 @@ public final class LimitDrl {
 
     private static String labelOfMatch(String name, Field field) {
         String own = FIELDS_AS_LABELS.get(List.of(field.type(), name));
-        return own == null ? "label($r, " + quoted(name) + ")" : "$r." + own + "()";
+        String helper = name.equals("instance") ? "promLabel" : "label";
+        return own == null ? helper + "($r, " + quoted(name) + ")" : "$r." + own + "()";
     }
 
     private static String coverage(LimitRow row) {

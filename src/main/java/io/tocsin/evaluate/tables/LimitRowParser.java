@@ -38,6 +38,9 @@ final class LimitRowParser {
     @Limit("characters of a cell of a limit table")
     private static final int LONGEST_CELL = 200;
 
+    @Limit("characters of the message of a row of a limit table")
+    private static final int LONGEST_MESSAGE = 1000;
+
     private static final Pattern METRIC_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_.:/-]*");
     private static final Pattern COMPARISON = Pattern.compile("(?i)\\W++|(?:at|not|un)[ _-]?(?:least|most|equals?)");
     private static final Pattern ALERT_TYPE = Pattern.compile("[A-Za-z][A-Za-z0-9_]*");
@@ -433,10 +436,11 @@ final class LimitRowParser {
 
     private String filled(String column, String hint) {
         String found = cell(column);
+        int longest = column.equals(MESSAGE) ? LONGEST_MESSAGE : LONGEST_CELL;
         if (found.isEmpty()) {
             report(column, column + " is empty", hint);
-        } else if (found.length() > LONGEST_CELL) {
-            report(column, column + " has " + found.length() + " characters", "at most " + LONGEST_CELL);
+        } else if (found.length() > longest) {
+            report(column, column + " has " + found.length() + " characters", "at most " + longest);
         }
         return found;
     }

@@ -175,6 +175,9 @@ record RowMessage(List<Part> parts) {
         if (fact instanceof ExpectedMetric missing) {
             return missing.label(name);
         }
+        if (name.equals("instance")) {
+            return Rules.promLabel(fact, name);
+        }
         return Rules.given(
                 fact instanceof Window window ? Rules.label(window, name) : WindowSpec.label((Reading) fact, name), "");
     }

@@ -242,7 +242,7 @@ record HoldState(List<ActiveFinding> all, List<ActiveFinding> held, List<Hold> h
         Map<String, String> sent = null;
         Map<String, String> annotations = null;
         for (ActiveFinding one : findings) {
-            sent = sent == null ? SentLabels.of(worst.alertType(), one.facts()) : sent;
+            sent = sent == null ? SentLabels.of(one.finding(), one.facts()) : sent;
             annotations = annotations == null ? Posting.annotationsOf(worst.alertType(), one.facts()) : annotations;
             Duration other = one.finding().quietFor();
             quietFor = other.compareTo(quietFor) > 0 ? other : quietFor;
@@ -256,7 +256,7 @@ record HoldState(List<ActiveFinding> all, List<ActiveFinding> held, List<Hold> h
                 worst.value(),
                 worst.limit(),
                 worst.limitType(),
-                worst.context(),
+                SentLabels.withoutMark(worst.context()),
                 quietFor,
                 worst.runbook(),
                 rules,

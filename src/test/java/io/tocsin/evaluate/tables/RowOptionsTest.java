@@ -96,7 +96,7 @@ class RowOptionsTest {
             ,team=~db.*    | To choose series, use the column labels
             ,team=         | allowed: name=value
             ,a=1 a=2       | add_labels: a stands twice
-            ,severity=page | add_labels: severity is a field of every alert
+            ,cluster=eu | add_labels: cluster is a field of every alert
             """)
     void wrongCellIsNamed(String cells, String message) {
         assertThat(new RuleFiles(Map.of("t.csv", HEADER + "a,*,max,1,,,warning,none: x," + cells + "\n")).errors())
