@@ -14,14 +14,18 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The rules of the cookbook fire and resolve within one resolution step of their equivalents in PromQL. Tocsin runs generated
@@ -29,7 +33,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * these differ from its own for longer than a step. For subjects that lose samples, the longest gap is allowed on top, as
  * Prometheus drops the increase across a gap when the sample before it leaves the period, and Tocsin when the one after it does.
  *
- * <p>{@code -Dtocsin.seeds=20} runs more seeds.
+ * <p>The same holds for each form of rule that {@code tocsin import} translates, with 200 seeds, and there the labels must agree too. A
+ * series that ends takes Tocsin two more scrapes to notice, which is as long as the longest gap.
+ *
+ * <p>{@code -Dtocsin.seeds=20} runs more seeds of the cookbook, and {@code -Dtocsin.import.seeds=10} fewer of the import.
  */
 @Release
 class PromtoolComparisonTest {
@@ -60,6 +67,26 @@ class PromtoolComparisonTest {
               promql_expr_test:
               - {expr: 'min_over_time(apart_at_second[%3$ds])', eval_time: %3$ds, exp_samples: []}
               input_series:
+            """;
+
+    private static final int IMPORT_SEEDS = Integer.getInteger("tocsin.import.seeds", 200);
+
+    /** Alerts may differ for one interval and a thirtieth of the longest window, which has 15 minutes. */
+    private static final String JUDGE_OF_IMPORT = """
+            groups:
+            - name: judge
+              rules:
+              - record: prometheus_fires
+                expr: >
+                  max without (alertname, alertstate)
+                  (label_replace(ALERTS{alertstate="firing", severity="page"}, "rule", "$1", "alertname", "(.*)"))
+              - record: only
+                expr: >
+                  label_replace(prometheus_fires unless tocsin_fires == 1, "in", "prometheus", "", "")
+                  or label_replace(tocsin_fires == 1 unless prometheus_fires, "in", "tocsin", "", "")
+              - {alert: Apart, expr: 'only{pool!~".*lossy"}', for: 90s}
+              - {alert: ApartWithGaps, expr: 'only{pool=~".*lossy"}', for: 210s}
+              - {record: apart_at_second, expr: 'timestamp(ALERTS{alertname=~"Apart.*", alertstate="firing"})'}
             """;
 
     @TempDir
@@ -293,7 +320,40 @@ class PromtoolComparisonTest {
                 folder.resolve(recipe + ".rules.yaml"),
                 RULES.formatted(
                         recipe.interval(), recipe.promql(), recipe.hold(), recipe.id(), recipe.step(), withGaps));
-        Path file = Files.writeString(folder.resolve(recipe + ".test.yaml"), tests);
+        assertAgreed(Files.writeString(folder.resolve(recipe + ".test.yaml"), tests));
+    }
+
+    @ParameterizedTest(name = "with scrape jobs: {0}")
+    @ValueSource(booleans = {true, false})
+    void importedRulesFireAndResolveAsTheyDoInPrometheus(boolean scraped) throws Exception {
+        Path own = folder.resolve("import-" + scraped);
+        StringBuilder tests =
+                new StringBuilder("rule_files: [forms.yaml, judge.yaml]\ngroup_eval_order: [forms, judge]\ntests:\n");
+        Set<String> ended = new TreeSet<>();
+        try (ImportedForms forms = new ImportedForms(own, scraped)) {
+            for (int seed = scraped ? 1 : 2; seed <= IMPORT_SEEDS; seed += 2) {
+                GeneratedSeries series = ImportedForms.series(seed);
+                Map<String, String> lines = forms.states(series);
+                lines.forEach((name, states) -> ended.add(states.contains("1 0") ? name.split("\"")[1] : ""));
+                lines.putAll(series.lines());
+                tests.append(TEST.formatted(seed, 60, (ImportedForms.LENGTH - 1) * 60));
+                lines.forEach(
+                        (name, values) -> tests.append("  - {series: '%s', values: '%s'}\n".formatted(name, values)));
+            }
+        }
+        Files.copy(ImportedForms.RULES, own.resolve("forms.yaml"));
+        Files.writeString(own.resolve("judge.yaml"), JUDGE_OF_IMPORT);
+        assertAgreed(Files.writeString(own.resolve("test.yaml"), tests));
+        assertThat(ended)
+                .as("rules that fired and resolved")
+                .containsAll(Pattern.compile("alert: (\\w++)")
+                        .matcher(Files.readString(ImportedForms.RULES))
+                        .results()
+                        .map(found -> found.group(1))
+                        .toList());
+    }
+
+    private static void assertAgreed(Path file) throws Exception {
         Process process = new ProcessBuilder(promtool.toString(), "test", "rules", file.toString())
                 .redirectErrorStream(true)
                 .start();

@@ -11,6 +11,7 @@ import io.tocsin.cli.rules.update.BaseRecorder;
 import io.tocsin.cli.run.importer.AlertmanagerImport;
 import io.tocsin.cli.run.importer.ImportResult;
 import io.tocsin.cli.run.importer.InvalidSourceException;
+import io.tocsin.cli.run.importer.alerting.PrometheusImport;
 import io.tocsin.model.Text;
 import io.tocsin.platform.files.FileErrors;
 import io.tocsin.platform.settings.ShippedFiles;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -34,25 +36,27 @@ import picocli.CommandLine.Parameters;
 /** The command {@code import}. */
 @Command(
         name = "import",
+        customSynopsis = "tocsin import [OPTIONS] FILE... [DIR]",
         description = {
-            "Translate an alertmanager.yml into a new folder.",
-            "Names each line that it cannot translate, and compares the routes with the original.",
+            "Translate the files of Prometheus and Alertmanager.",
+            "Writes a new folder, and names what it cannot translate.",
+            "Compares the routes with the original.",
             "Exits with 1 if a set of labels leads to other receivers."
         },
-        footer = {"", "Example:", "  ./tocsin import alertmanager.yml imported"})
+        footer = {"", "Example:", "  ./tocsin import prometheus.yml alertmanager.yml site"})
 public final class ImportCommand extends Subcommand {
     private static final int MOST_LABEL_SETS = 100_000;
     private static final int MOST_SHOWN = 10;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "Configuration file of an Alertmanager.")
-    private Path file;
+    private static final List<String> CONFIGURATIONS = List.of("config/tocsin.yaml", "config/trial.yaml");
 
     @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = "DIR",
-            description = "Folder to write; it must be new or empty. Default: imported.")
-    private Path folder = Path.of("imported");
+            arity = "1..*",
+            paramLabel = "FILE",
+            description =
+                    "A prometheus.yml, rule files, an alertmanager.yml, or several of them. The last word may be the"
+                            + " folder to write, which must be new or empty. Default: imported.")
+    private List<Path> paths;
 
     @Option(
             names = "--label-sets",
@@ -66,8 +70,16 @@ public final class ImportCommand extends Subcommand {
             description = "Sets of labels to compare with amtool, if it is in PATH; 0 for none. Default: 100.")
     private int amtoolSets = 100;
 
-    @Option(names = "--strict", description = "Exit with 1 also if a route that had a receiver would reach no person.")
+    @Option(
+            names = "--strict",
+            description = "Exit with 1 also if a rule or a job is left in Prometheus, or a route that had a receiver"
+                    + " would reach no person.")
     private boolean strict;
+
+    private Path folder = Path.of("imported");
+
+    /** That of Alertmanager; null if there is none. */
+    private Path file;
 
     @Override
     protected int run() throws InterruptedException {
@@ -76,19 +88,33 @@ public final class ImportCommand extends Subcommand {
                     "allowed: --label-sets 1 to " + MOST_LABEL_SETS + ", --amtool-sets 0 to " + MOST_LABEL_SETS);
         }
         Path amtool = amtoolSets == 0 ? null : amtool();
-        ImportResult result;
+        List<Path> files = paths;
+        if (paths.size() > 1
+                && (Files.isDirectory(paths.getLast())
+                        || !paths.getLast().toString().matches(".*\\.(ya?ml|rules)"))) {
+            folder = paths.getLast();
+            files = paths.subList(0, paths.size() - 1);
+        }
+        ImportResult routes;
+        PrometheusImport.Result rules;
         try {
-            requireNewFolder();
-            result = new AlertmanagerImport(file)
-                    .translate(folder, new AlertmanagerImport.Comparison(labelSets, amtool, amtoolSets));
-            write(result);
+            requireNewFolder(files);
+            ImportSources sources = ImportSources.of(files);
+            file = sources.alertmanager();
+            routes = file == null
+                    ? null
+                    : new AlertmanagerImport(file)
+                            .translate(folder, new AlertmanagerImport.Comparison(labelSets, amtool, amtoolSets));
+            rules = sources.prometheus() == null ? null : sources.prometheus().translate(folder);
+            write(routes, rules);
         } catch (InvalidSourceException invalid) {
             throw Exit.failure(invalid.getMessage());
         } catch (IOException fault) {
             throw Exit.failure("the import into " + folder + " failed: " + FileErrors.reason(fault));
         }
-        reply.print(() -> document(result), () -> print(result, amtool == null && amtoolSets > 0));
-        return result.differs() || strict && !result.unreached().isEmpty() ? Exit.NEGATIVE : 0;
+        reply.print(() -> document(routes, rules), () -> print(routes, rules, amtool == null && amtoolSets > 0));
+        boolean incomplete = routes != null && !routes.unreached().isEmpty() || rules != null && !rules.complete();
+        return routes != null && routes.differs() || strict && incomplete ? Exit.NEGATIVE : 0;
     }
 
     /** The program in PATH; null if there is none. */
@@ -101,19 +127,28 @@ public final class ImportCommand extends Subcommand {
                 .orElse(null);
     }
 
-    private void requireNewFolder() throws IOException {
+    private void requireNewFolder(List<Path> files) throws IOException {
         try (Stream<Path> content = Files.isDirectory(folder) ? Files.list(folder) : Stream.of(folder)) {
             if (content.anyMatch(Files::exists)) {
-                throw Exit.failure(
-                        folder + " exists and is no empty folder; name a new one: tocsin import " + file + " DIR");
+                throw Exit.failure(folder + " exists and is no empty folder; name a new one: tocsin import "
+                        + (files.size() == 1 ? files.getFirst() : "FILE...") + " DIR");
             }
         }
     }
 
     /** With the shipped rules, so that the folder can be checked, tested and run as it is. */
-    private void write(ImportResult result) throws IOException {
+    private void write(ImportResult routes, PrometheusImport.Result rules) throws IOException {
+        Map<String, String> texts = new HashMap<>(routes == null ? Map.of() : routes.files());
+        Map<String, String> secretTexts = new HashMap<>(routes == null ? Map.of() : routes.secrets());
+        if (rules != null) {
+            texts.putAll(rules.files());
+            secretTexts.putAll(rules.secrets());
+            for (String name : CONFIGURATIONS) {
+                texts.put(name, texts.getOrDefault(name, "receivers:\n  log: {type: log}\n") + rules.collect());
+            }
+        }
         Map<String, byte[]> files = ShippedFiles.read("");
-        result.files().forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
+        texts.forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
         for (Map.Entry<String, byte[]> one : files.entrySet()) {
             Path target = folder.resolve(one.getKey());
             Files.createDirectories(target.getParent());
@@ -122,7 +157,7 @@ public final class ImportCommand extends Subcommand {
         BaseRecorder.record(folder);
         Files.writeString(folder.resolve(".gitignore"), "/" + AlertmanagerImport.SECRETS + "/\n/data/\n");
         Path secrets = Files.createDirectory(folder.resolve(AlertmanagerImport.SECRETS), mode("rwx------"));
-        for (Map.Entry<String, String> secret : result.secrets().entrySet()) {
+        for (Map.Entry<String, String> secret : secretTexts.entrySet()) {
             Files.writeString(
                     Files.createFile(secrets.resolve(secret.getKey()), mode("rw-------")), secret.getValue() + "\n");
         }
@@ -132,7 +167,30 @@ public final class ImportCommand extends Subcommand {
         return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions));
     }
 
-    private void print(ImportResult result, boolean amtoolIsMissing) {
+    private void print(ImportResult routes, PrometheusImport.Result rules, boolean amtoolIsMissing) {
+        if (routes != null) {
+            printRoutes(routes, amtoolIsMissing);
+        }
+        if (rules != null) {
+            rules.summary().forEach(reply::line);
+        }
+        if (routes == null) {
+            reply.line(
+                    "Alerts only reach the log until you add a receiver, or import your alertmanager.yml beside these files.");
+        }
+        Table steps = new Table("NEXT STEPS", "");
+        steps.row("tocsin check " + folder, "check configuration and rules");
+        steps.row("tocsin test " + folder.resolve("rules"), "run their scenarios");
+        steps.row(
+                "cd " + folder + " && tocsin run --config config/trial.yaml",
+                "run beside " + (routes == null ? "Prometheus" : "Alertmanager") + " and notify no one");
+        reply.nextSteps(steps);
+        if (routes != null && !routes.unreached().isEmpty()) {
+            printUnreached(routes.unreached());
+        }
+    }
+
+    private void printRoutes(ImportResult result, boolean amtoolIsMissing) {
         for (ImportResult.Note note : result.notes()) {
             List<Integer> others = note.lines().subList(1, note.lines().size());
             reply.line(file + ":" + note.lines().get(0) + ": " + note.text()
@@ -156,16 +214,6 @@ public final class ImportCommand extends Subcommand {
             reply.line("amtool is not in PATH, so it was not compared.");
         }
         result.remarks().forEach(reply::line);
-        Table steps = new Table("NEXT STEPS", "");
-        steps.row("tocsin check " + folder, "check configuration and rules");
-        steps.row("tocsin test " + folder.resolve("rules"), "run their scenarios");
-        steps.row(
-                "cd " + folder + " && tocsin run --config config/trial.yaml",
-                "run beside Alertmanager and notify no one");
-        reply.nextSteps(steps);
-        if (!result.unreached().isEmpty()) {
-            printUnreached(result.unreached());
-        }
     }
 
     private void printUnreached(List<ImportResult.Unreached> routes) {
@@ -191,8 +239,22 @@ public final class ImportCommand extends Subcommand {
         }
     }
 
-    private JsonNode document(ImportResult result) {
-        ObjectNode json = Json.object().put("folder", folder.toString()).put("summary", result.summary());
+    private JsonNode document(ImportResult routes, PrometheusImport.Result rules) {
+        ObjectNode json = Json.object().put("folder", folder.toString());
+        if (routes != null) {
+            addRoutes(json, routes);
+        }
+        if (rules != null) {
+            ObjectNode prometheus = json.putObject("prometheus").put("complete", rules.complete());
+            rules.summary().forEach(prometheus.putArray("summary")::add);
+            rules.files().keySet().forEach(prometheus.putArray("files")::add);
+            prometheus.putPOJO("rules_left", rules.rulesLeft()).putPOJO("jobs_left", rules.jobsLeft());
+        }
+        return json;
+    }
+
+    private static void addRoutes(ObjectNode json, ImportResult result) {
+        json.put("summary", result.summary());
         result.files().keySet().forEach(json.putArray("files")::add);
         ArrayNode notes = json.putArray("notes");
         result.notes()
@@ -208,6 +270,5 @@ public final class ImportCommand extends Subcommand {
         result.unreached()
                 .forEach(
                         route -> unreached.addObject().put("line", route.line()).put("receiver", route.receiver()));
-        return json;
     }
 }

@@ -219,7 +219,7 @@ class ImportCommandTest {
 
     @Test
     void exampleOfTheManualGivesItsTable() throws IOException {
-        Path page = Path.of("docs/guides/from-alertmanager.md");
+        Path page = Path.of("docs/guides/from-prometheus.md");
         String routes = CodeBlocks.of(page).stream()
                 .map(CodeBlocks.Block::text)
                 .filter(text -> text.startsWith("route:"))

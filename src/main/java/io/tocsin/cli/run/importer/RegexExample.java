@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Draws a text that a regular expression probably matches; the caller tests whether it does. */
-final class RegexExample {
+public final class RegexExample {
     private static final Pattern REPETITION = Pattern.compile("(?:([*?+])|\\{(\\d{1,3})(?:,\\d*)?})\\??");
     private static final Pattern GROUP_OPTIONS = Pattern.compile("\\?(?:P?<\\w+>|[a-zA-Z-]*:?)");
     private static final Pattern CLASS = Pattern.compile("\\^?]?(?:\\[:\\w+:]|\\\\.|[^]])*+]");
@@ -25,7 +25,7 @@ final class RegexExample {
     }
 
     /** An example for a valid RE2 expression. */
-    static String of(String expression, Random random) {
+    public static String of(String expression, Random random) {
         return new RegexExample(expression, random).alternatives();
     }
 

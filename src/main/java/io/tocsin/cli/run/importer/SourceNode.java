@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -42,8 +43,13 @@ public final class SourceNode {
     @Limit("levels of nesting in an imported file")
     private static final int MAX_DEPTH = 100;
 
+    /** What is said of a file that {@link #isTemplate}. */
+    public static final String TEMPLATE = "has a template of Helm or Jinja; import what the file renders";
+
     private static final String TOO_DEEP =
             "is nested too deep; allowed: " + MAX_DEPTH + " levels of lists and keys, of which a route takes two";
+    private static final String NOT_YAML =
+            "is not one valid YAML document; check indentation, colons, quotes and aliases";
     private static final Pattern MATCHER_KEY = Pattern.compile("(source_|target_)?(match|match_re|matchers)");
 
     private final String file;
@@ -64,15 +70,37 @@ public final class SourceNode {
 
     /** The document of a file. */
     public static SourceNode read(Path file) {
+        List<SourceNode> documents = readAll(file);
+        if (documents.size() > 1) {
+            throw new InvalidSourceException(file.toString(), documents.get(1).line, NOT_YAML);
+        }
+        return documents.isEmpty() ? new SourceNode(file.toString(), "the file", 1) : documents.getFirst();
+    }
+
+    /** Whether a text has what only a template of Helm or Jinja has, and none of Prometheus or Alertmanager. */
+    public static boolean isTemplate(String text) {
+        return Stream.of("{%", ".Values.", ".Release.", "{{`{{", "{{ \"{{\"", "{{ '{{'")
+                .anyMatch(text::contains);
+    }
+
+    /** The documents of a file that may have several, as those of Kubernetes do. */
+    public static List<SourceNode> readAll(Path file) {
         String name = file.toString();
+        String content = "";
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(MAX_BYTES);
         options.setMaxAliasesForCollections(MAX_VALUES);
         options.setNestingDepthLimit(MAX_DEPTH);
         try {
-            SourceNode root = new SourceNode(name, "the file", 1);
-            root.fill(new Yaml(options).compose(new StringReader(content(file))), 0, new int[] {MAX_VALUES});
-            return root;
+            content = content(file);
+            List<SourceNode> documents = new ArrayList<>();
+            int[] left = {MAX_VALUES};
+            for (Node document : new Yaml(options).composeAll(new StringReader(content))) {
+                int line = documents.isEmpty() ? 1 : document.getStartMark().getLine() + 1;
+                documents.add(new SourceNode(name, "the file", line));
+                documents.getLast().fill(document, 0, left);
+            }
+            return documents;
         } catch (IOException fault) {
             throw new InvalidSourceException(name, 0, "cannot be read: " + FileErrors.reason(fault));
         } catch (YAMLException fault) {
@@ -85,8 +113,7 @@ public final class SourceNode {
             int line = fault instanceof MarkedYAMLException marked && marked.getProblemMark() != null
                     ? marked.getProblemMark().getLine() + 1
                     : 0;
-            throw new InvalidSourceException(
-                    name, line, "is not one valid YAML document; check indentation, colons, quotes and aliases");
+            throw new InvalidSourceException(name, line, isTemplate(content) ? TEMPLATE : NOT_YAML);
         }
     }
 

@@ -156,7 +156,7 @@ final class JobReader {
         for (SourceNode config : job.get("file_sd_configs").items()) {
             for (SourceNode name : config.get("files").items()) {
                 Path pattern = draft.path(name);
-                if (pattern.toString().matches(".*[?\\[{\\\\].*")) {
+                if (pattern.toString().matches("(?s)[^?\\[{\\\\]*+.++")) {
                     throw new Untranslatable(name, "has another pattern than *");
                 }
                 files.add(pattern);

@@ -45,7 +45,7 @@ public final class ScrapeJobs {
         Map<String, Source> sources = new LinkedHashMap<>();
         add(prometheus, file, sources);
         for (SourceNode pattern : prometheus.get("scrape_config_files").items()) {
-            Set<Path> found = included(pattern, file);
+            Set<Path> found = matching(pattern, file);
             found.forEach(other -> add(SourceNode.read(other), other, sources));
             if (found.isEmpty()) {
                 notes.add(Text.clean(file + ":" + pattern.line() + ": No file matches " + pattern.text()
@@ -63,7 +63,8 @@ public final class ScrapeJobs {
         });
     }
 
-    private static Set<Path> included(SourceNode pattern, Path file) {
+    /** The files that a name in a configuration stands for. Its last part may be a pattern. */
+    public static Set<Path> matching(SourceNode pattern, Path file) {
         try {
             return PrometheusTargets.matching(file.resolveSibling(pattern.text()));
         } catch (InvalidPathException invalid) {
@@ -80,9 +81,14 @@ public final class ScrapeJobs {
         }
     }
 
+    /** Whether a job has the same name in Tocsin. */
+    public static boolean keepsName(String name) {
+        return name.matches("[A-Za-z0-9][\\w.-]{0,63}");
+    }
+
     /** The name itself if Tocsin allows it, and otherwise a similar one that is free. */
     private static String key(String name, Set<String> taken) {
-        if (name.matches("[A-Za-z0-9][\\w.-]{0,63}")) {
+        if (keepsName(name)) {
             return name;
         }
         String stem = name.replaceAll("[^\\w.-]+", "-").replaceAll("^[_.-]+|(?<!-)-++$", "");
