@@ -25,8 +25,8 @@ final class PrometheusLabels {
     static String label(Object fact, String name) {
         Map<String, String> labels = labels(fact);
         String own = labels.get(name);
-        if (own != null || fact instanceof LabelGroup) {
-            return Rules.given(own, "");
+        if (own != null) {
+            return own;
         }
         return switch (name) {
             case INSTANCE -> Rules.given(node(fact), "");
@@ -56,6 +56,7 @@ final class PrometheusLabels {
     static LabelGroup without(Object fact, List<String> names) {
         Map<String, String> kept = new HashMap<>(labels(fact));
         kept.put(INSTANCE, label(fact, INSTANCE));
+        kept.put(CLUSTER, label(fact, CLUSTER));
         kept.keySet().removeAll(OF_TRANSPORT);
         names.forEach(kept::remove);
         kept.values().removeIf(String::isEmpty);

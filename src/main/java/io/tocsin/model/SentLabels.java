@@ -69,12 +69,14 @@ public final class SentLabels {
             return of(finding.alertType(), facts);
         }
         Map<String, String> sent = among(finding.labels());
-        for (Object fact : facts) {
-            if (finding.node() != null && finding.node().equals(PrometheusLabels.node(fact))) {
-                sent.putIfAbsent(PrometheusLabels.NODE, PrometheusLabels.label(fact, PrometheusLabels.NODE));
-                sent.putIfAbsent(PrometheusLabels.CLUSTER, PrometheusLabels.label(fact, PrometheusLabels.CLUSTER));
-            }
-        }
+        // a route for a node is meant for all its alerts, also if only their instance names it
+        sent.putIfAbsent(
+                PrometheusLabels.NODE,
+                PrometheusLabels.label(new LabelGroup(finding.node(), finding.labels()), PrometheusLabels.NODE));
+        facts.stream()
+                .filter(fact -> finding.node() != null && finding.node().equals(PrometheusLabels.node(fact)))
+                .forEach(fact -> sent.putIfAbsent(
+                        PrometheusLabels.CLUSTER, PrometheusLabels.label(fact, PrometheusLabels.CLUSTER)));
         sent.values().removeIf(String::isEmpty);
         return sent;
     }

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>The same holds for each form of rule that {@code tocsin import} translates, with 200 seeds, and there the labels must agree too. A
  * series that ends takes Tocsin two more scrapes to notice, which is as long as the longest gap.
  *
- * <p>{@code -Dtocsin.seeds=20} runs more seeds of the cookbook, and {@code -Dtocsin.import.seeds=10} fewer of the import.
+ * <p>{@code -Dtocsin.seeds=20} runs more seeds of the cookbook.
  */
 @Release
 class PromtoolComparisonTest {
@@ -69,7 +69,8 @@ class PromtoolComparisonTest {
               input_series:
             """;
 
-    private static final int IMPORT_SEEDS = Integer.getInteger("tocsin.import.seeds", 200);
+    /** Seeds for one import. Every second import has scrape jobs. */
+    private static final int BATCH = 20;
 
     /** Alerts may differ for one interval and a thirtieth of the longest window, which has 15 minutes. */
     private static final String JUDGE_OF_IMPORT = """
@@ -323,15 +324,16 @@ class PromtoolComparisonTest {
         assertAgreed(Files.writeString(folder.resolve(recipe + ".test.yaml"), tests));
     }
 
-    @ParameterizedTest(name = "with scrape jobs: {0}")
-    @ValueSource(booleans = {true, false})
-    void importedRulesFireAndResolveAsTheyDoInPrometheus(boolean scraped) throws Exception {
-        Path own = folder.resolve("import-" + scraped);
+    @ParameterizedTest(name = "from seed {0}")
+    @ValueSource(ints = {1, 21, 41, 61, 81, 101, 121, 141, 161, 181})
+    void importedRulesFireAndResolveAsTheyDoInPrometheus(int first) throws Exception {
+        Path own = folder.resolve("import-" + first);
+        boolean scraped = first / BATCH % 2 == 0;
         StringBuilder tests =
                 new StringBuilder("rule_files: [forms.yaml, judge.yaml]\ngroup_eval_order: [forms, judge]\ntests:\n");
         Set<String> ended = new TreeSet<>();
         try (ImportedForms forms = new ImportedForms(own, scraped)) {
-            for (int seed = scraped ? 1 : 2; seed <= IMPORT_SEEDS; seed += 2) {
+            for (int seed = first; seed < first + BATCH; seed++) {
                 GeneratedSeries series = ImportedForms.series(seed);
                 Map<String, String> lines = forms.states(series);
                 lines.forEach((name, states) -> ended.add(states.contains("1 0") ? name.split("\"")[1] : ""));

@@ -126,6 +126,7 @@ class ImportPrometheusTest {
                 "{alert: Backlog, expr: backlog > 10, labels: {severity: ticket}}",
                 "{alert: Backlog, expr: backlog > 100, labels: {severity: page}}",
                 "{alert: Broken, expr: broken == 1, labels: {severity: error, team: db}}",
+                "{alert: Heavy, expr: 'sum without (disk) (used) / on (cluster, instance) size > 1', labels: {severity: page}}",
                 "{alert: Lonely, expr: 'sum by (cluster) (members) < 2', labels: {severity: page}}");
         Path alertmanager = file("alertmanager.yml", """
                 route:
@@ -150,7 +151,7 @@ class ImportPrometheusTest {
                 run(file("prometheus.yml", "global: {external_labels: {region: eu}}\n" + JOBS), alertmanager);
 
         assertThat(result.code()).as(result.err()).isZero();
-        assertThat(result.out()).contains("4 alerting rules: 4 translated", "1 scrape job: 1 translated, 0 left");
+        assertThat(result.out()).contains("5 alerting rules: 5 translated", "1 scrape job: 1 translated, 0 left");
         assertWorks("""
                 - name: a word that Tocsin does not know keeps its route
                   scraped: {"backlog{instance=web-1:9100}": 20x2}
@@ -171,6 +172,10 @@ class ImportPrometheusTest {
                   timeline:
                   - {at: 1s, silence: {matchers: [severity=error, instance=db-1, job=app], for: 1h}}
                   - {at: 3m, expect: {alerts: [{alert_type: Broken, suppression: {kind: silence}}]}}
+                - name: a sum without some labels keeps the cluster
+                  scraped: {"used{instance=db-1, cluster=search, disk=a}": 2x3, "size{instance=db-1, cluster=search}": 1x3}
+                  timeline:
+                  - {at: 3m, expect: {delivered: [{receiver: log}, {receiver: search, alert_type: Heavy}]}}
                 - name: an exporter's own label cluster groups and routes
                   scraped: {"members{instance=db-1, exported_cluster=search}": 1x3}
                   timeline:
@@ -241,6 +246,10 @@ class ImportPrometheusTest {
             expr: 'max_over_time(rate(a[5m])[1h:]) > 1'                   § it has a subquery
             expr: 'rate(a[30s]) > 1'                                      § a window has from 1m to 30d
             expr: 'a{quantile="0.99"} > 1'                                § a quantile of a summary
+            expr: 'a{job="node"} > on () group_left b{job="node"}'        § Tocsin would refuse its translation
+            expr: 'sum by (node) (a{job="node"}) > 5'                     § it depends on the label node
+            expr: 'absent(up{job="node"})'                                § no scrape would show that they are missing
+            expr: 'rate(go_sched_latencies_seconds_count[5m]) > 1'        § a default mapping drops the histogram
             expr: vector(1)                                               § it uses vector
             expr: 'a > '                                                  § ends too early
             expr: scrape_duration_seconds > 5                             § only Prometheus has the metric
@@ -275,7 +284,7 @@ class ImportPrometheusTest {
         assertThat(result.code()).isZero();
         assertThat(remaining())
                 .map(rule -> rule.getString("expr"))
-                .containsExactly("(a > 1\n) unless on (job) up{job=~\"node\"}");
+                .containsExactly("(a > 1\n) unless on (job, instance) up{job=~\"node\"}");
         assertThat(written("config/trial.yaml")).contains("web-1:9100");
         try (Stream<Path> files = Files.walk(site())) {
             assertThat(files.filter(Files::isRegularFile).filter(ImportPrometheusTest::hasSecret))
@@ -308,6 +317,19 @@ class ImportPrometheusTest {
 
         assertThat(remaining()).map(rule -> rule.getString("alert")).containsExactly("All");
         assertThat(written(REPORT)).contains("the series of several clusters");
+    }
+
+    @Test
+    void rulesWhoseAlertsAnotherOneCountsStayWithIt() throws IOException {
+        run(rules(
+                "{alert: Counted, expr: a > 1, labels: {severity: page}}",
+                "{alert: Free, expr: b > 1, labels: {severity: warning}}",
+                "{alert: Storm, expr: 'count(ALERTS{severity=\"page\"}) > 5', labels: {severity: page}}",
+                "{alert: InfoInhibitor, expr: ALERTS == 1, labels: {severity: none}}"));
+
+        assertThat(remaining())
+                .map(rule -> rule.getString("alert"))
+                .containsExactly("Counted", "Storm", "InfoInhibitor");
     }
 
     @Test

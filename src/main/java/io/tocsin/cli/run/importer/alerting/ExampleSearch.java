@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 final class ExampleSearch {
     private static final int ATTEMPTS = 1000;
     private static final int MOST_COPIES = 200;
-    private static final long MOST_SAMPLES = 100_000;
+    private static final long MOST_SAMPLES = 25_000;
     private static final Instant BEGINS = Instant.parse("2026-01-05T03:00:00Z");
     private static final double START = BEGINS.getEpochSecond();
     private static final Map<String, String> TARGET = Map.of("instance", "host-1:9100", "job", "app");

@@ -302,7 +302,7 @@ final class ExpressionTranslator {
         SeriesMatch right = vector(binary.right());
         Operator operator = binary.operator();
         Matching matching = binary.matching();
-        join(operator, left, right, keepingNodes(matching.on()));
+        join(left, right, keepingNodes(matching.on()));
         if (operator == Operator.UNLESS) {
             if (right.patterns().size() > 1 || right.series().isGrouped()) {
                 throw new Untranslatable("it has a join or an aggregation after unless");
@@ -329,7 +329,7 @@ final class ExpressionTranslator {
     }
 
     /** Has the series on the right find those on the left. The node comes first where it can, as the engine has an index for fields. */
-    private void join(Operator operator, SeriesMatch left, SeriesMatch right, Grouping on) {
+    private void join(SeriesMatch left, SeriesMatch right, Grouping on) {
         Grouping ofLeft = left.kept().and(on);
         Grouping ofRight = right.kept().and(on);
         if (ofLeft.only() != ofRight.only()) {
@@ -347,9 +347,6 @@ final class ExpressionTranslator {
             pattern.select(
                     pattern.field("group").with(Operator.EQUAL, left.series().field("group")));
             return;
-        }
-        if (operator == Operator.AND && ofLeft.and(ofRight).equals(Grouping.NONE)) {
-            throw new Untranslatable("its and has no label to match by");
         }
         boolean byInstance = ofLeft.keeps("instance")
                 && ofRight.keeps("instance")

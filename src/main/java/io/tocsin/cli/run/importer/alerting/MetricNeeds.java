@@ -101,6 +101,10 @@ final class MetricNeeds {
         if (BUILT_IN.contains(metric) || metric.equals(Statistics.HEALTH_CHECK) || metric.length() > 150) {
             throw new Untranslatable("the name " + Text.cut(metric, 80) + " is too long, or has a meaning in Tocsin");
         }
+        if ((metric.endsWith("_count") || metric.endsWith("_sum"))
+                && defaults.drop(metric.substring(0, metric.lastIndexOf('_')))) {
+            throw new Untranslatable("a default mapping drops the histogram of " + Text.cut(metric, 80));
+        }
         if (defaults.drop(metric)) {
             String matchers = selector.matchers().stream()
                     .filter(matcher -> !matcher.isRegex() && !SeriesMatch.MOVED.contains(matcher.name()))

@@ -9,6 +9,7 @@ import io.tocsin.cli.run.importer.promql.Operator;
 import io.tocsin.cli.run.importer.promql.PromqlParser;
 import io.tocsin.cli.run.importer.promql.Untranslatable;
 import io.tocsin.cli.run.importer.scrape.ScrapeJobs;
+import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.model.Text;
 import java.io.IOException;
 import java.time.Duration;
@@ -66,16 +67,14 @@ final class RuleImport {
         }
         sources = new SeriesSources(scrapes, List.copyOf(expressions.values()));
         texts = new RuleTexts(external, sources::targetsHave);
-        List<String> onAlerts = rules.stream()
-                .map(SourceRule::expression)
-                .filter(expression -> expression.contains("ALERTS"))
-                .toList();
+        AlertsReaders readers = new AlertsReaders(rules);
         Map<String, List<TranslatedRule>> byName = new LinkedHashMap<>();
         Map<TranslatedRule, Translated> drafts = new HashMap<>();
         expressions.forEach((source, expression) -> attempt(source, () -> {
-            if (obstacle != null || onAlerts.stream().anyMatch(other -> other.contains(source.name()))) {
-                throw new Untranslatable(obstacle == null ? "another rule reads it in ALERTS" : obstacle);
+            if (obstacle != null) {
+                throw new Untranslatable(obstacle);
             }
+            readers.check(source);
             Translated draft = translated(source, expression);
             byName.computeIfAbsent(source.name(), _ -> new ArrayList<>()).add(draft.rule);
             drafts.put(draft.rule, draft);
@@ -115,6 +114,7 @@ final class RuleImport {
                 missed == null
                         ? texts.of(source, match, Map.of(), notes::add)
                         : texts.of(source, null, ExpressionTranslator.labelsOfAbsent(missed), notes::add));
+        requireAccepted(rule);
         String firing = new ExampleSearch(rule).firing();
         draft.accept();
         return new Translated(
@@ -127,6 +127,17 @@ final class RuleImport {
                 expression.all(Selector.class).stream()
                         .flatMap(selector -> defaults.alertsOn(selector.metric()).stream())
                         .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    /** Tocsin refuses some joins as too costly, and a whole folder with them. */
+    private static void requireAccepted(TranslatedRule rule) {
+        if (rule.match().patterns().size() > 1) {
+            new RuleFiles(Map.of("joined.drl", RuleText.DRL_HEAD + RuleText.drl(rule, "joined", "")))
+                    .errors()
+                    .forEach(error -> {
+                        throw new Untranslatable("Tocsin would refuse its translation: " + error.what());
+                    });
+        }
     }
 
     private void addQuietCase(Translated draft, List<TranslatedRule> namesakes) {

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 final class SeriesSources {
     private static final String JOB = "job";
     private static final String CLUSTER = "cluster";
+    private static final String NODE = "node";
     private static final String INSTANCE = "instance";
 
     /** Null for remote write. */
@@ -50,7 +51,7 @@ final class SeriesSources {
         left = jobs.stream().filter(job -> job.leftBecause() != null).toList();
         clusters = scrapes == null ? Set.of() : scrapes.targetValues(CLUSTER);
         targetJobs = scrapes == null ? Set.of() : scrapes.targetValues(JOB);
-        targetsNameNodes = targetsHave("node");
+        targetsNameNodes = targetsHave(NODE);
         for (Expression expression : expressions) {
             List<Selector> selectors = expression.all(Selector.class);
             if (groupings(expression).anyMatch(grouping -> grouping.names().contains(CLUSTER))
@@ -88,6 +89,9 @@ final class SeriesSources {
         if (!matchers(missed, CLUSTER).isEmpty() || isOfSeveralClusters(missed)) {
             throw new Untranslatable("it misses a series in one of several clusters");
         }
+        if (translated.size() == 1 && missed.metric().equals(MetricNeeds.UP)) {
+            throw new Untranslatable("without the targets of the only job, no scrape would show that they are missing");
+        }
         return clusters.stream().filter(name -> !name.isEmpty()).findAny().orElse(Head.DEFAULT_CLUSTER);
     }
 
@@ -103,6 +107,7 @@ final class SeriesSources {
                 && groupings(expression).anyMatch(one -> !one.keeps(CLUSTER) && !one.keeps(INSTANCE))) {
             throw new Untranslatable("it adds up or joins the series of several clusters, which Tocsin keeps apart");
         }
+        checkNodeLabel(expression);
         if (scrapes == null) {
             return null;
         }
@@ -119,19 +124,19 @@ final class SeriesSources {
             }
         }
         Job other = left.stream()
-                .filter(job -> selectors.stream().anyMatch(selector -> mayAlsoGive(job, selector)))
+                .filter(job -> selectors.stream().anyMatch(selector -> mayGive(job, selector)))
                 .findFirst()
                 .orElse(null);
         if (other == null) {
             return null;
         }
         if (ExpressionTranslator.absentOf(expression) != null
-                || groupings(expression).anyMatch(one -> !one.keeps(JOB))) {
+                || groupings(expression).anyMatch(one -> !one.keeps(JOB) || !one.keeps(INSTANCE))) {
             throw new Untranslatable("it may combine its series with those of the job " + Text.quoted(other.name(), 80)
                     + ", which stays in Prometheus");
         }
         // the line break ends a comment at the end of the expression
-        return "(%s\n) unless on (job) up{"
+        return "(%s\n) unless on (job, instance) up{"
                 + new LabelMatcher(
                                 JOB,
                                 targetJobs.stream().map(SeriesSources::escaped).collect(Collectors.joining("|")),
@@ -140,6 +145,22 @@ final class SeriesSources {
                         .toString()
                         .replace("%", "%%")
                 + "}";
+    }
+
+    /** Each series has a node in Tocsin, so a rule must not depend on whether it has that label in Prometheus. */
+    private void checkNodeLabel(Expression expression) {
+        List<Selector> selectors = expression.all(Selector.class);
+        boolean allHaveIt = targetsNameNodes && !scrapes.targetValues(NODE).contains("");
+        boolean ofKubernetes =
+                selectors.stream().allMatch(selector -> selector.metric().startsWith("kube_"));
+        boolean groups = groupings(expression).anyMatch(one -> one.only() && one.keeps(NODE) && !one.keeps(INSTANCE));
+        boolean selects = selectors.stream()
+                .flatMap(selector -> matchers(selector, NODE).stream())
+                .anyMatch(matcher ->
+                        !ofKubernetes || matcher.isRegex() || matcher.value().isEmpty());
+        if (!allHaveIt && (selects || groups && !ofKubernetes)) {
+            throw new Untranslatable("it depends on the label node, which Tocsin gives to every series");
+        }
     }
 
     private static String escaped(String text) {
@@ -159,18 +180,6 @@ final class SeriesSources {
 
     private static boolean mayGive(Job job, Selector selector) {
         return job.jobLabels() == null || job.jobLabels().stream().anyMatch(accepts(selector));
-    }
-
-    /** A rule that asks for a translated job by its name means that job, whatever relabelling could do elsewhere. */
-    private boolean mayAlsoGive(Job stays, Selector selector) {
-        boolean named = matchers(selector, JOB).stream()
-                .anyMatch(matcher -> matcher.isEqual() && !matcher.isRegex() && targetJobs.contains(matcher.value()));
-        if (stays.jobLabels() != null
-                && stays.jobLabels().stream().filter(accepts(selector)).anyMatch(targetJobs::contains)) {
-            throw new Untranslatable("the job " + Text.quoted(stays.name(), 80)
-                    + ", which stays in Prometheus, shares its label job with another");
-        }
-        return stays.jobLabels() == null ? !named : mayGive(stays, selector);
     }
 
     private static Predicate<String> accepts(Selector selector) {
