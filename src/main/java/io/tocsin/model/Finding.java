@@ -134,6 +134,12 @@ public record Finding(
                 quietFor, runbook);
     }
 
+    /** Keeps its alert apart from that of another rule on the same type and series: <code>n1/backlog (page){queue=mail}</code>. */
+    public Finding variant(String name) {
+        int labelsAt = subject.contains("{") ? subject.indexOf('{') : subject.length();
+        return subject(subject.substring(0, labelsAt) + " (" + name + ")" + subject.substring(labelsAt));
+    }
+
     /** For information only; no person is paged. */
     public Finding info(String message) {
         return severity(Severity.INFO, message);

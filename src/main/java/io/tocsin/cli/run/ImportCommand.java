@@ -105,6 +105,9 @@ public final class ImportCommand extends Subcommand {
                     ? null
                     : new AlertmanagerImport(file)
                             .translate(folder, new AlertmanagerImport.Comparison(labelSets, amtool, amtoolSets));
+            if (routes != null && sources.prometheus() != null) {
+                routes.notes().forEach(note -> sources.prometheus().addNote(text(note)));
+            }
             rules = sources.prometheus() == null ? null : sources.prometheus().translate(folder);
             write(routes, rules);
         } catch (InvalidSourceException invalid) {
@@ -191,16 +194,7 @@ public final class ImportCommand extends Subcommand {
     }
 
     private void printRoutes(ImportResult result, boolean amtoolIsMissing) {
-        for (ImportResult.Note note : result.notes()) {
-            List<Integer> others = note.lines().subList(1, note.lines().size());
-            reply.line(file + ":" + note.lines().get(0) + ": " + note.text()
-                    + (others.isEmpty()
-                            ? ""
-                            : others.stream()
-                                    .map(String::valueOf)
-                                    .collect(Collectors.joining(
-                                            ", ", others.size() == 1 ? " (also line " : " (also lines ", ")"))));
-        }
+        result.notes().forEach(note -> reply.line(text(note)));
         BiConsumer<String, String> confirm =
                 result.differs() || !result.unreached().isEmpty()
                         ? (verb, details) -> reply.line(verb + " " + details)
@@ -214,6 +208,17 @@ public final class ImportCommand extends Subcommand {
             reply.line("amtool is not in PATH, so it was not compared.");
         }
         result.remarks().forEach(reply::line);
+    }
+
+    private String text(ImportResult.Note note) {
+        List<Integer> others = note.lines().subList(1, note.lines().size());
+        return file + ":" + note.lines().get(0) + ": " + note.text()
+                + (others.isEmpty()
+                        ? ""
+                        : others.stream()
+                                .map(String::valueOf)
+                                .collect(Collectors.joining(
+                                        ", ", others.size() == 1 ? " (also line " : " (also lines ", ")")));
     }
 
     private void printUnreached(List<ImportResult.Unreached> routes) {

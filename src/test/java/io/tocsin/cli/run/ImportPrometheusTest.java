@@ -132,6 +132,7 @@ class ImportPrometheusTest {
                 route:
                   receiver: rest
                   group_wait: 0s
+                  group_interval: 1m
                   routes:
                   - {matchers: [cluster=search], receiver: search}
                   - {matchers: [severity=page, region=eu], receiver: pager}
@@ -152,6 +153,7 @@ class ImportPrometheusTest {
 
         assertThat(result.code()).as(result.err()).isZero();
         assertThat(result.out()).contains("5 alerting rules: 5 translated", "1 scrape job: 1 translated, 0 left");
+        assertThat(written(REPORT)).contains("alertmanager.yml:4: group_interval");
         assertWorks("""
                 - name: a word that Tocsin does not know keeps its route
                   scraped: {"backlog{instance=web-1:9100}": 20x2}
@@ -162,7 +164,9 @@ class ImportPrometheusTest {
                   timeline:
                   - at: 2m
                     expect:
-                      alerts: [{severity: critical, suppression: null}, {severity: warning, suppression: {kind: consequence}}]
+                      alerts:
+                      - {subject: "web-1/backlog (page){instance=web-1:9100, job=app}", suppression: null}
+                      - {severity: warning, suppression: {kind: consequence}}
                 - name: an error is critical but no page, and an instance without a port is a label
                   scraped: {"broken{instance=db-1}": 1x2}
                   timeline:

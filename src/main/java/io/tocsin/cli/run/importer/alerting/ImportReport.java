@@ -64,7 +64,7 @@ record ImportReport(
 
     private static final String OVERLAPS = """
             A default alert has another name and other labels than yours, so your routes and silences might miss it. That is why both stay,
-            and one fault can raise both. To switch yours off, delete it and its cases in `rules/prometheus/`. To switch a default alert
+            and one fault can raise both, even for different receivers. To switch yours off, delete it and its cases in `rules/prometheus/`. To switch a default alert
             off, give it a row in a table such as `rules/site/exceptions.csv`:
 
             ```csv

@@ -111,6 +111,11 @@ public final class PrometheusImport {
         obstacle = "alert_relabel_configs may change its labels; import a copy without that key to have it translated";
     }
 
+    /** Adds a line to the report, such as what the import of Alertmanager's file has noted. */
+    public void addNote(String note) {
+        notes.add(note);
+    }
+
     /** Adds a file of rules, unless it was added before. */
     public void addRules(Path file) {
         if (read.add(file.toAbsolutePath().normalize())) {

@@ -55,8 +55,10 @@ final class RuleFolderText {
             file(stem + ".csv", RuleText.TABLE_HEAD).append(row.get());
         }
         for (Translated one : row.isPresent() ? List.<Translated>of() : namesakes) {
-            String title = free(first.name().replaceAll("[^\\w -]", "_") + " as in Prometheus", " ", titles);
-            file(stem + ".drl", RuleText.DRL_HEAD).append(RuleText.drl(one.rule(), title, variant(one, namesakes)));
+            String variant = variant(one, namesakes);
+            String words = first.name() + " as " + (variant.isEmpty() ? "in Prometheus" : variant);
+            String title = free(words.replaceAll("[^\\w -]", "_"), " ", titles);
+            file(stem + ".drl", RuleText.DRL_HEAD).append(RuleText.drl(one.rule(), title, variant));
         }
         for (Translated one : namesakes) {
             file(stem + ".scenario.yaml", "description: the rules fire as they did in Prometheus\ncases:\n")
@@ -73,7 +75,7 @@ final class RuleFolderText {
         if (namesakes.size() == 1) {
             return "";
         }
-        return alike == 1 && !severity.isEmpty() ? " as " + severity : " by rule " + (namesakes.indexOf(one) + 1);
+        return alike == 1 && !severity.isEmpty() ? severity : "rule " + (namesakes.indexOf(one) + 1);
     }
 
     private String stemFor(Path source) {

@@ -143,13 +143,9 @@ final class RuleText {
         if (absence) {
             Selector missed = ExpressionTranslator.absentOf(rule.expression());
             calls.add("Finding.ofCluster(" + type + ", " + YamlText.quoted(rule.missedIn()) + ")");
-            calls.add(".subject(" + YamlText.quoted(missed.metric() + variant) + ")");
+            calls.add(".subject(" + YamlText.quoted(missed.metric()) + ")" + call("variant", variant));
         } else {
-            String about = match.about().in(null);
-            calls.add("Finding.of(" + type + ", " + about + ")"
-                    + (variant.isEmpty()
-                            ? ""
-                            : ".subject(" + about + ".subject() + " + YamlText.quoted(variant) + ")"));
+            calls.add("Finding.of(" + type + ", " + match.about().in(null) + ")" + call("variant", variant));
         }
         calls.add("." + texts.severity().wire() + "(" + text.apply(texts.message()) + ")");
         Map<String, String> labels = new TreeMap<>();
