@@ -185,6 +185,8 @@ final class FeatureSite implements AutoCloseable {
                                 key().toString()),
                 "receivers", named("phone-", 8, _ -> log).put("chat", log).put("log", log),
                 "oncall", JsonObject.of("people", people, "rotas", JsonObject.of("oncall", rota)),
+                // an earlier release does not record by default
+                "telemetry", JsonObject.of("record", true),
                 "collect", collect);
         Files.writeString(home.resolve("config/tocsin.yaml"), config.encodePrettily());
     }
