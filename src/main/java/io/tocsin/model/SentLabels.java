@@ -65,7 +65,7 @@ public final class SentLabels {
 
     /** What becomes {@link Symptom#sent} of the alert of a finding, which may count {@linkplain Finding#asSent as sent}; else as by its type. */
     public static Map<String, String> of(Finding finding, List<Object> facts) {
-        if (!finding.context().containsKey(MARK)) {
+        if (!countsAsSent(finding)) {
             return of(finding.alertType(), facts);
         }
         Map<String, String> sent = among(finding.labels());
@@ -79,6 +79,11 @@ public final class SentLabels {
                         PrometheusLabels.CLUSTER, PrometheusLabels.label(fact, PrometheusLabels.CLUSTER)));
         sent.values().removeIf(String::isEmpty);
         return sent;
+    }
+
+    /** Whether its rule has said {@link Finding#asSent}. */
+    public static boolean countsAsSent(Finding finding) {
+        return finding.context().containsKey(MARK);
     }
 
     /** The context of a finding as people see it at its alert. */

@@ -14,6 +14,7 @@ import io.tocsin.model.HealthCheck;
 import io.tocsin.model.PageAlert;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Reading;
+import io.tocsin.model.SentLabels;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Source;
 import io.tocsin.model.Suppression;
@@ -355,9 +356,17 @@ public final class AlertEvidence {
 
     /** Until when the readings under a finding are valid; null if silence is its evidence or no reading is under it. */
     private Instant validUntil(ActiveFinding one) {
-        return rules.asksForStaleReadings(one.rule().name())
+        return rules.asksForStaleReadings(one.rule().name()) || needsNoReading(one)
                 ? null
                 : session.lookup().validUntil(one);
+    }
+
+    /**
+     * A rule from Prometheus fires on a range whether or not its samples go on, as for the errors of a process that has died of them. Its
+     * sums of the present have only fresh series anyway.
+     */
+    private static boolean needsNoReading(ActiveFinding one) {
+        return SentLabels.countsAsSent(one.finding()) && one.facts().stream().noneMatch(Reading.class::isInstance);
     }
 
     /**

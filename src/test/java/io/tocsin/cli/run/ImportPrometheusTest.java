@@ -209,6 +209,24 @@ class ImportPrometheusTest {
     }
 
     @Test
+    void rangeFiresAlthoughItsSamplesHaveStoppedAndStaysOpen() throws IOException {
+        run(rules(
+                "{alert: Errors, expr: 'increase(errors_total[30m]) > 100', for: 10m}",
+                "{alert: Mean, expr: 'avg by (job) (avg_over_time(depth[30m])) > 100', for: 10m}"));
+
+        assertWorks("""
+                - name: the process dies of its errors
+                  scraped:
+                    up{node=web-1}: 1x4 0x60
+                    errors_total{node=web-1}: 0+100x4
+                    depth{node=web-1}: 200x4
+                  timeline:
+                  - {at: 15m, expect: {fires: [{alert_type: Errors}, {alert_type: Mean}]}}
+                  - {at: 60m, expect: {from: 59m, fires: [{alert_type: Errors}]}}
+                """);
+    }
+
+    @Test
     void textsStayTexts() throws IOException {
         CliFixture.Result result = run(file("a \"b\".yml", """
                 groups:
