@@ -330,8 +330,8 @@ public record Finding(
         return with(context, labels, holdFor, parsed(duration));
     }
 
-    /** Cached, as rules use the same few durations in every finding. */
-    private static Duration parsed(String text) {
+    /** Cached, as rules use the same few durations in every finding and for every rate. */
+    static Duration parsed(String text) {
         Duration known = DURATIONS.get(text);
         if (known == null) {
             known = Text.duration(text);

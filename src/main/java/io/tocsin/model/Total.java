@@ -72,7 +72,7 @@ public record Total(
     public double rate() {
         return over.isEmpty()
                 ? Double.NaN
-                : increase * 1000 / Text.duration(over).toMillis();
+                : increase * 1000 / Finding.parsed(over).toMillis();
     }
 
     /** The key of a group, from the texts of the pattern and the {@link #group}. */

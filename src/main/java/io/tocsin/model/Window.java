@@ -56,7 +56,7 @@ public record Window(
 
     /** The increase divided by the seconds of the whole period, as {@code rate()} is in PromQL. */
     public double rate() {
-        return increase * 1000 / Text.duration(over).toMillis();
+        return increase * 1000 / Finding.parsed(over).toMillis();
     }
 
     /** The failures divided by the count, from 0 to 1. */
