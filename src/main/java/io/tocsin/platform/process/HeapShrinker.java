@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import javax.management.JMException;
 import javax.management.JMRuntimeException;
@@ -28,6 +29,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The serial collector resizes the heap only in a full collection, which stops the process. When it starts one itself, it leaves 70 %
  * free, so that a storm needs few of them. An idle process therefore collects shortly before that, and keeps its heap small.
+ * The young part shrinks with it. With many rules, the readings of one interval no longer fit there, and become old garbage. So a heap
+ * that fills up again and again is left its room.
  */
 final class HeapShrinker {
     static final Duration CHECK_EVERY = Duration.ofSeconds(20);
@@ -37,6 +40,11 @@ final class HeapShrinker {
 
     /** A heap that keeps growing back is needed, so the pause doubles each time up to this length. */
     static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+
+    /** Old objects that fill up within this time, so many times in a row, are no start and no single burst. */
+    static final Duration QUICK_FILL = Duration.ofMinutes(2);
+
+    static final int QUICK_FILLS = 5;
 
     /** A process that uses less than this share of one core is idle. Scraping a few thousand servers stays below it. */
     private static final double IDLE = 0.45;
@@ -61,7 +69,8 @@ final class HeapShrinker {
     private final LongSupplier heapBytes;
     private final LongSupplier collections;
     private final BooleanSupplier aboutToGrow;
-    private final Runnable shrink;
+    private final Consumer<Room> shrink;
+    private int quickFills;
     private Duration cpuBefore = Duration.ZERO;
     private Duration sinceShrunk = Duration.ZERO;
     private Duration pause = Duration.ZERO;
@@ -70,7 +79,14 @@ final class HeapShrinker {
     /** The number of collections at which the heap is shrunk for the second time. */
     private long compactedAt = Long.MAX_VALUE;
 
-    HeapShrinker(LongSupplier heapBytes, LongSupplier collections, BooleanSupplier aboutToGrow, Runnable shrink) {
+    /** How much free space a collection leaves. */
+    enum Room {
+        LITTLE,
+        /** As much as after a collection that Java starts itself. */
+        USUAL
+    }
+
+    HeapShrinker(LongSupplier heapBytes, LongSupplier collections, BooleanSupplier aboutToGrow, Consumer<Room> shrink) {
         this.aboutToGrow = aboutToGrow;
         this.collections = collections;
         this.heapBytes = heapBytes;
@@ -90,7 +106,7 @@ final class HeapShrinker {
                 Runtime.getRuntime()::totalMemory,
                 HeapShrinker::collections,
                 () -> false,
-                () -> shrink(vm, Math.min(100, free)));
+                _ -> shrink(vm, Math.min(100, free)));
     }
 
     private static HeapShrinker forSerial(HotSpotDiagnosticMXBean vm) {
@@ -104,7 +120,7 @@ final class HeapShrinker {
                 Runtime.getRuntime()::totalMemory,
                 () -> 0,
                 HeapShrinker::oldPartFillsUp,
-                () -> shrink(vm, SERIAL_FREE_PERCENT));
+                room -> shrink(vm, room == Room.LITTLE ? SERIAL_FREE_PERCENT : number(vm, MAX_FREE)));
     }
 
     /** Whether two thirds of the room that the last full collection left are taken. */
@@ -177,8 +193,10 @@ final class HeapShrinker {
         cpuBefore = cpu;
         sinceShrunk = sinceShrunk.plus(CHECK_EVERY);
         boolean grown = sinceShrunk.compareTo(pause) >= 0 && heapBytes.getAsLong() > GROWN * shrunkBytes;
-        if (idle && (grown || collections.getAsLong() >= compactedAt || aboutToGrow.getAsBoolean())) {
-            shrink.run();
+        boolean fillsUp = aboutToGrow.getAsBoolean();
+        if (idle && (grown || collections.getAsLong() >= compactedAt || fillsUp)) {
+            quickFills = fillsUp && sinceShrunk.compareTo(QUICK_FILL) <= 0 ? quickFills + 1 : 0;
+            shrink.accept(quickFills >= QUICK_FILLS ? Room.USUAL : Room.LITTLE);
             compactedAt = grown ? collections.getAsLong() + COLLECTIONS_TO_COMPACT : Long.MAX_VALUE;
             shrunkBytes = heapBytes.getAsLong();
             sinceShrunk = Duration.ZERO;

@@ -13,9 +13,11 @@ class HeapShrinkerTest {
     private int collections;
     private int youngCollections;
     private boolean aboutToGrow;
+    private HeapShrinker.Room lastRoom;
     private Duration cpu = Duration.ZERO;
     private final HeapShrinker shrinker =
-            new HeapShrinker(() -> heap, () -> youngCollections, () -> aboutToGrow, () -> {
+            new HeapShrinker(() -> heap, () -> youngCollections, () -> aboutToGrow, room -> {
+                lastRoom = room;
                 collections++;
                 heap = 100;
             });
@@ -76,6 +78,21 @@ class HeapShrinkerTest {
         assertThat(collections).isOne();
         pass(HeapShrinker.CHECK_EVERY, IDLE);
         assertThat(collections).isEqualTo(2);
+    }
+
+    @Test
+    void heapThatKeepsFillingUpIsLeftItsRoomUntilItFillsSlowly() {
+        aboutToGrow = true;
+        pass(HeapShrinker.CHECK_EVERY.multipliedBy(HeapShrinker.QUICK_FILLS - 1), IDLE);
+        assertThat(lastRoom).isEqualTo(HeapShrinker.Room.LITTLE);
+        pass(HeapShrinker.CHECK_EVERY, IDLE);
+        assertThat(lastRoom).isEqualTo(HeapShrinker.Room.USUAL);
+
+        aboutToGrow = false;
+        pass(HeapShrinker.QUICK_FILL, IDLE);
+        aboutToGrow = true;
+        pass(HeapShrinker.CHECK_EVERY, IDLE);
+        assertThat(lastRoom).isEqualTo(HeapShrinker.Room.LITTLE);
     }
 
     private void pass(Duration time, int cpuPercent) {
