@@ -126,7 +126,8 @@ final class PublicSurface {
             return;
         }
         JsonObject here = resolve(api, schema);
-        if (above.stream().anyMatch(one -> one == here)) {
+        // each look-up wraps the same map anew
+        if (above.stream().anyMatch(one -> one.getMap() == here.getMap())) {
             return;
         }
         above.add(here);
