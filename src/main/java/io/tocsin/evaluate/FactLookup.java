@@ -59,8 +59,12 @@ public final class FactLookup {
         return found;
     }
 
-    /** The engine may hold an older reading where that makes no difference to any rule. */
+    /** The engine may hold an older reading, window or total where that makes no difference to any rule. */
     private Object newest(Object fact) {
+        Tally tally = fact instanceof Statistics figures ? facts.windows().tally(figures) : null;
+        if (tally != null && tally.fact != null) {
+            return tally.fact;
+        }
         Series one = fact instanceof Reading reading ? series(reading.key()) : null;
         return one == null ? fact : one.reading;
     }

@@ -89,7 +89,7 @@ public final class RuleSession implements AutoCloseable {
         conclusions.attach(session);
         clock = session.getSessionClock();
         clock.advanceTime(now.toEpochMilli() - clock.getCurrentTime(), TimeUnit.MILLISECONDS);
-        facts.attach(session, rules.alphaFilter(session));
+        facts.attach(session, rules);
         alerts.attach(session, rules);
     }
 

@@ -111,6 +111,7 @@ public final class RuleSet implements AutoCloseable {
 
     private final ReadMetrics readMetrics;
     private final List<LimitGroup> limits;
+    private final Map<String, Predicate<Object>> limitsByMetric;
 
     /** By the names of the rows of limit tables. */
     private final Map<String, LimitGroup> groups = new HashMap<>();
@@ -163,6 +164,7 @@ public final class RuleSet implements AutoCloseable {
         this.events = files.events();
         this.readMetrics = ReadMetrics.of(files);
         this.limits = files.limits();
+        this.limitsByMetric = LimitGroup.byMetric(limits);
         limits.forEach(group -> group.rules().forEach(row -> groups.put(row, group)));
         this.reviewProblems = files.reviewProblemsWhileRunning();
         this.factTypes = files.factTypes();
@@ -213,6 +215,7 @@ public final class RuleSet implements AutoCloseable {
                 .filter(group -> group.rows().stream()
                         .anyMatch(row -> runs.test(row.rule().name())))
                 .toList();
+        this.limitsByMetric = other.limitsByMetric;
         this.groups.putAll(other.groups);
         this.reviewProblems = other.reviewProblems;
         this.factTypes = other.factTypes;
@@ -723,6 +726,11 @@ public final class RuleSet implements AutoCloseable {
                         LimitDrl.names(limits))
                 .filter(name -> !excluded.contains(name))
                 .toList();
+    }
+
+    /** As {@link LimitGroup#byMetric} returns it for the rows of all tables. */
+    Map<String, Predicate<Object>> limitsByMetric() {
+        return limitsByMetric;
     }
 
     /** The filter for the readings of a session of this rule set. */

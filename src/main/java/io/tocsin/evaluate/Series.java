@@ -154,7 +154,6 @@ final class Series extends ReadingFact implements ExpiryWheel.Target, SeriesMap.
     /** Notes which rules read it. If it is a fact already, it has to go into a new session afterwards. */
     void use(ReadMetrics read) {
         unread = reading instanceof Metric metric && !read.contains(metric.name());
-        ofTable = read.isOfTable(reading);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.tocsin.evaluate;
 
-import io.tocsin.evaluate.engine.ReadingFact;
+import io.tocsin.evaluate.engine.FilteredFact;
 import io.tocsin.evaluate.exceptions.AppliedExceptions;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.exceptions.MarkedLimits;
@@ -66,13 +66,14 @@ public final class SessionExceptions implements MarkedLimits.Lookup {
         return lookup.table();
     }
 
-    /** The limits under which the filter tests a reading; null if they are all as written. */
-    MarkedLimits.Lookup limitsOf(ReadingFact fact) {
+    /** The limits under which the filter tests a fact; null if they are all as written. */
+    MarkedLimits.Lookup limitsOf(FilteredFact fact) {
         if (!table().setsLimits()) {
             return null;
         }
-        return (alertType, severity, about) ->
-                about == fact.reading ? rowsOf((Series) fact, alertType, severity) : find(alertType, severity, about);
+        return (alertType, severity, about) -> fact instanceof Series one && about == one.reading
+                ? rowsOf(one, alertType, severity)
+                : find(alertType, severity, about);
     }
 
     @Override

@@ -69,7 +69,7 @@ final class SessionFacts {
 
     private ReadMetrics read;
     private KieSession session;
-    private AlphaFilter.SessionReadings readings;
+    private AlphaFilter.InSession readings;
 
     /** When the first session began, milliseconds since 1970. */
     private long begin;
@@ -97,13 +97,13 @@ final class SessionFacts {
         this.events = new EventFacts(settings, expiries, windows.limits());
     }
 
-    void attach(KieSession session, AlphaFilter filter) {
+    void attach(KieSession session, RuleSet rules) {
         this.session = session;
-        this.readings = filter.in(session, exceptions::limitsOf);
+        this.readings = rules.alphaFilter(session).in(session, rules.limitsByMetric(), exceptions::limitsOf);
         session.insert(new ExpectedMetric.Cluster(settings.cluster()));
         sources.attach(session);
         trends.attach(session);
-        windows.attach(session);
+        windows.attach(session, readings);
         events.attach(session);
         outages.attach(session);
         listedNodes.attach(session);

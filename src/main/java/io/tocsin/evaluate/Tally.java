@@ -1,14 +1,14 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.Contributors.Share;
+import io.tocsin.evaluate.engine.FilteredFact;
 import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Total;
 import java.util.Map;
-import org.kie.api.runtime.rule.FactHandle;
 
 /** The state behind one window, or behind one group of a total. Instants are milliseconds since 1970. */
-abstract sealed class Tally implements ExpiryWheel.Target permits PeriodTally, PresentTally {
+abstract sealed class Tally extends FilteredFact implements ExpiryWheel.Target permits PeriodTally, PresentTally {
     final Tallies owner;
     About about;
 
@@ -45,8 +45,6 @@ abstract sealed class Tally implements ExpiryWheel.Target permits PeriodTally, P
     /** Null while it is no fact. */
     Statistics fact;
 
-    FactHandle handle;
-
     /**
      * What a tally is about.
      *
@@ -59,6 +57,11 @@ abstract sealed class Tally implements ExpiryWheel.Target permits PeriodTally, P
         this.owner = owner;
         this.about = about;
         this.contributors = owner.spec.total() ? new Contributors() : null;
+    }
+
+    @Override
+    protected final Object forEngine() {
+        return fact;
     }
 
     /** The {@link Statistics#key} of its fact. */

@@ -2,6 +2,7 @@ package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.Contributors.Share;
 import io.tocsin.evaluate.Tally.About;
+import io.tocsin.evaluate.engine.AlphaFilter;
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.model.Head;
@@ -62,6 +63,7 @@ final class WindowFacts {
 
     private final Deque<Tally> changed = new ArrayDeque<>();
     private KieSession session;
+    private AlphaFilter.InSession engine;
 
     /** When a reading last moved totals on ahead of their timers. */
     private long totalsMovedAt = Long.MIN_VALUE;
@@ -84,8 +86,9 @@ final class WindowFacts {
         this.limits = new WindowLimits(settings.limit());
     }
 
-    void attach(KieSession session) {
+    void attach(KieSession session, AlphaFilter.InSession engine) {
         this.session = session;
+        this.engine = engine;
     }
 
     long now() {
@@ -111,7 +114,7 @@ final class WindowFacts {
         // the session is about to be replaced, so its facts need no deleting
         former.values().stream()
                 .flatMap(tallies -> tallies.byId.values().stream())
-                .forEach(tally -> tally.handle = null);
+                .forEach(Tally::detach);
         List<PeriodTally> pasts = former.values().stream()
                 .flatMap(tallies -> tallies.byId.values().stream())
                 .filter(PeriodTally.class::isInstance)
@@ -489,10 +492,7 @@ final class WindowFacts {
             if (tally != null && (sameKey || !tallies.byId.containsKey(renamed.key()))) {
                 tallies.byId.put(renamed.key(), tallies.byId.remove(key));
                 tally.about = tallies.about(renamed);
-                if (tally.handle != null) {
-                    session.delete(tally.handle);
-                }
-                tally.handle = null;
+                engine.delete(tally);
                 tally.fact = null;
                 tally.markUnsaved();
                 markChanged(tally);
@@ -580,14 +580,7 @@ final class WindowFacts {
             if (before != null && tally.fact != null && before.fresh() != tally.fact.fresh()) {
                 conclusions.markKeysOf(before.key());
             }
-            if (tally.fact != null && tally.handle != null) {
-                session.update(tally.handle, tally.fact);
-            } else if (tally.fact != null) {
-                tally.handle = session.insert(tally.fact);
-            } else if (tally.handle != null) {
-                session.delete(tally.handle);
-                tally.handle = null;
-            }
+            engine.update(tally);
         }
     }
 
@@ -620,8 +613,8 @@ final class WindowFacts {
 
     /** Inserts the facts into the session that was attached last. */
     void refill() {
-        changed.forEach(tally -> tally.handle = null);
-        eachTally(tally -> tally.handle = tally.fact == null ? null : session.insert(tally.fact));
+        changed.forEach(Tally::detach);
+        eachTally(engine::insert);
     }
 
     void copyInto(KieSession other) {

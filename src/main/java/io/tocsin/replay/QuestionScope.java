@@ -177,7 +177,7 @@ final class QuestionScope {
         names.retainAll(metrics.names());
         Set<String> endings = new HashSet<>(metrics.endings());
         endings.retainAll(words);
-        return new ReadMetrics(metrics.all(), names, Set.of(), endings);
+        return new ReadMetrics(metrics.all(), names, endings);
     }
 
     private static boolean addIfMore(List<ReadMetrics> known, ReadMetrics more) {

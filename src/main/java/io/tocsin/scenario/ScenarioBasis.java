@@ -32,7 +32,7 @@ final class ScenarioBasis {
         Map<String, String> texts = new TreeMap<>(rules.texts());
         texts.keySet().removeIf(RuleFolder::isTable);
         ReadMetrics read = rules.readMetrics();
-        texts.put("(metrics)", read.all() + " " + new TreeSet<>(read.names()) + new TreeSet<>(read.ofTables()));
+        texts.put("(metrics)", read.all() + " " + new TreeSet<>(read.names()));
         texts.put("(receivers)", receivers);
         ofDefaults = TextDigest.of(texts);
         ofOthers = rules.hash();

@@ -8,13 +8,17 @@ import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceUsage;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.ThroughputMetric;
+import io.tocsin.model.Total;
+import io.tocsin.model.Window;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.drools.base.base.ValueResolver;
@@ -29,9 +33,10 @@ import org.kie.api.runtime.KieSession;
 import org.kie.api.runtime.rule.FactHandle;
 
 /**
- * Spares the engine readings that cannot change a match: neither the new reading of a series nor the one before it passes the
- * constraints that some pattern puts on it alone. For most readings that is most of the work. The constraints come from the
- * compiled network, not from the text of the rules. One filter serves all sessions of a rule base, on any thread.
+ * Spares the engine readings, windows and totals that cannot change a match: neither the new fact nor the one before it passes the
+ * constraints that some pattern puts on it alone, or the limit of a row. For most readings that is most of the work. The
+ * constraints come from the compiled network, not from the text of the rules. One filter serves all sessions of a rule base, on any
+ * thread.
  *
  * <p>The system property {@value #SWITCH} set to {@code false} turns the filter off: sessions conclude the same and take up
  * about half as many readings a second. It is there for an upgrade of Drools that ships before this class fits the new network.
@@ -40,7 +45,7 @@ public final class AlphaFilter {
     static final String SWITCH = "tocsin.alphaFilter";
 
     /** The field that tells series of one type apart, beside the node; constraints on it alone are tested once for a value. */
-    private record SeriesField(String name, Function<Reading, Object> value) {}
+    private record SeriesField(String name, Function<Object, Object> value) {}
 
     private static final Map<Class<?>, SeriesField> SERIES_FIELDS = Map.of(
             Metric.class, new SeriesField("name", reading -> ((Metric) reading).name()),
@@ -49,7 +54,9 @@ public final class AlphaFilter {
             HealthCheck.class, new SeriesField("checkName", reading -> ((HealthCheck) reading).checkName()),
             LatencyMetric.class, new SeriesField("operation", reading -> ((LatencyMetric) reading).operation()),
             ThroughputMetric.class, new SeriesField("operation", reading -> ((ThroughputMetric) reading).operation()),
-            MetricAlert.class, new SeriesField("metricName", reading -> ((MetricAlert) reading).metricName()));
+            MetricAlert.class, new SeriesField("metricName", reading -> ((MetricAlert) reading).metricName()),
+            Window.class, new SeriesField("metric", window -> ((Window) window).metric()),
+            Total.class, new SeriesField("metric", total -> ((Total) total).metric()));
 
     private static final SeriesField NO_FIELD = new SeriesField("", reading -> Reading.class);
 
@@ -88,81 +95,93 @@ public final class AlphaFilter {
     }
 
     /**
-     * The readings of one session, which must be of this filter's rule base.
+     * The readings, windows and totals of one session, which must be of this filter's rule base.
      *
-     * @param limits gives the exceptions under which the engine will test a reading; null if no limit differs from the written one
+     * @param rows by metric, whether a row of the session's limit tables may match a fact
+     * @param limits gives the exceptions under which the engine will test a fact; null if no limit differs from the written one
      */
-    public SessionReadings in(KieSession session, Function<ReadingFact, MarkedLimits.Lookup> limits) {
-        return new SessionReadings(session, limits);
+    public InSession in(
+            KieSession session,
+            Map<String, Predicate<Object>> rows,
+            Function<FilteredFact, MarkedLimits.Lookup> limits) {
+        return new InSession(session, rows, limits);
     }
 
-    /** Passes readings on to one session as far as they can change a match. Belongs to the session's thread. */
-    public final class SessionReadings {
+    /** Passes facts on to one session as far as they can change a match. Belongs to the session's thread. */
+    public final class InSession {
         private final KieSession session;
         private final ValueResolver resolver;
-        private final Function<ReadingFact, MarkedLimits.Lookup> limits;
+        private final Map<String, Predicate<Object>> rows;
+        private final Function<FilteredFact, MarkedLimits.Lookup> limits;
         private DefaultFactHandle probe = new DefaultFactHandle();
         private int probed;
 
-        private SessionReadings(KieSession session, Function<ReadingFact, MarkedLimits.Lookup> limits) {
+        private InSession(
+                KieSession session,
+                Map<String, Predicate<Object>> rows,
+                Function<FilteredFact, MarkedLimits.Lookup> limits) {
+            this.rows = rows;
             this.limits = limits;
             this.session = session;
             this.resolver = types == null ? null : (ValueResolver) session;
         }
 
-        /** Inserts the first reading of a series, or the newest one into a new session. */
-        public void insert(ReadingFact fact) {
-            if (fact.unread) {
-                // those of an earlier session would keep it in memory
-                fact.tests = null;
-                fact.handle = null;
-                return;
-            }
-            fact.tests = fact.ofTable ? ALWAYS : testsOf(fact.reading, resolver);
-            fact.passed = passes(fact);
-            fact.handle = session.insert(fact.reading);
+        /** Inserts a new fact, or the newest one into a new session. */
+        public void insert(FilteredFact fact) {
+            fact.detach();
+            update(fact);
         }
 
-        /** Updates the fact to the newest reading, unless that cannot change a match. */
-        public void update(ReadingFact fact) {
-            if (fact.unread) {
-                return;
-            }
-            boolean passedBefore = fact.passed;
-            fact.passed = passes(fact);
-            if (passedBefore || fact.passed) {
-                session.update(fact.handle, fact.reading);
+        /** Inserts, updates or deletes a fact so that the engine has the newest one, unless that cannot change a match. */
+        public void update(FilteredFact fact) {
+            Object newest = fact.forEngine();
+            if (newest == null) {
+                delete(fact);
+            } else if (fact.handle == null) {
+                String metric = newest instanceof Reading reading ? reading.metric() : ((Statistics) newest).metric();
+                fact.rows = metric == null ? null : rows.get(metric);
+                fact.tests = testsOf(newest, resolver);
+                fact.passed = passes(fact);
+                fact.handle = session.insert(newest);
+            } else {
+                boolean passedBefore = fact.passed;
+                fact.passed = passes(fact);
+                if (passedBefore || fact.passed) {
+                    session.update(fact.handle, newest);
+                }
             }
         }
 
-        /** Deletes the fact of a series. */
-        public void delete(ReadingFact fact) {
-            if (!fact.unread) {
+        /** Deletes a fact, if the engine has it. */
+        public void delete(FilteredFact fact) {
+            if (fact.handle != null) {
                 session.delete(fact.handle);
+                fact.detach();
             }
         }
 
-        private boolean passes(ReadingFact fact) {
+        private boolean passes(FilteredFact fact) {
             if (fact.tests.always) {
                 return true;
             }
-            MarkedLimits.Lookup exceptions = fact.tests.nodes.length == 0 ? null : limits.apply(fact);
+            MarkedLimits.Lookup exceptions =
+                    fact.tests.nodes.length == 0 && fact.rows == null ? null : limits.apply(fact);
             return exceptions == null ? passesAny(fact) : MarkedLimits.under(exceptions, () -> passesAny(fact));
         }
 
-        private boolean passesAny(ReadingFact fact) {
+        private boolean passesAny(FilteredFact fact) {
             if (++probed == PROBE_USES) {
                 probe = new DefaultFactHandle();
                 probed = 0;
             }
-            probe.setObject(fact.reading);
+            probe.setObject(fact.forEngine());
             try {
                 for (AlphaNode node : fact.tests.nodes) {
                     if (passes(node)) {
                         return true;
                     }
                 }
-                return false;
+                return fact.rows != null && fact.rows.test(fact.forEngine());
             } catch (RuntimeException | StackOverflowError fault) {
                 // the engine runs into it again and names the rule
                 return true;
@@ -182,16 +201,16 @@ public final class AlphaFilter {
         }
     }
 
-    AlphaTests testsOf(Reading reading, ValueResolver session) {
+    AlphaTests testsOf(Object fact, ValueResolver session) {
         if (types == null) {
             return ALWAYS;
         }
-        SeriesField field = SERIES_FIELDS.getOrDefault(reading.getClass(), NO_FIELD);
-        Map<Object, AlphaTests> ofType = tests.computeIfAbsent(reading.getClass(), type -> new ConcurrentHashMap<>());
-        Object value = field.value.apply(reading);
+        SeriesField field = SERIES_FIELDS.getOrDefault(fact.getClass(), NO_FIELD);
+        Map<Object, AlphaTests> ofType = tests.computeIfAbsent(fact.getClass(), type -> new ConcurrentHashMap<>());
+        Object value = field.value.apply(fact);
         AlphaTests found = ofType.get(value);
         if (found == null) {
-            found = find(reading, field, session);
+            found = find(fact, field, session);
             if (ofType.size() >= MAX_VALUES) {
                 ofType.clear();
             }
@@ -200,14 +219,15 @@ public final class AlphaFilter {
         return found;
     }
 
-    private AlphaTests find(Reading reading, SeriesField field, ValueResolver session) {
-        FactHandle handle = new DefaultFactHandle(0, reading);
+    private AlphaTests find(Object fact, SeriesField field, ValueResolver session) {
+        FactHandle handle = new DefaultFactHandle(0, fact);
         List<AlphaNode> nodes = new ArrayList<>();
         for (ObjectTypeNode type : types) {
-            // only the rules of limit tables match readings of any type, and their rows say which ones they need
-            boolean ofTables = type.getObjectType().isAssignableFrom(Reading.class);
+            // only the rules of limit tables match facts of several types, and their rows say which ones they need
+            boolean ofTables = type.getObjectType().isAssignableFrom(Reading.class)
+                    || type.getObjectType().isAssignableFrom(Statistics.class);
             if (!ofTables
-                    && type.getObjectType().isAssignableFrom(reading.getClass())
+                    && type.getObjectType().isAssignableFrom(fact.getClass())
                     && !collect(type.getObjectSinkPropagator().getSinks(), handle, field, session, nodes)) {
                 return ALWAYS;
             }
@@ -217,7 +237,7 @@ public final class AlphaFilter {
 
     /** Adds the tests behind some nodes; false if there is a way without any. */
     private boolean collect(
-            ObjectSink[] sinks, FactHandle reading, SeriesField field, ValueResolver session, List<AlphaNode> nodes) {
+            ObjectSink[] sinks, FactHandle fact, SeriesField field, ValueResolver session, List<AlphaNode> nodes) {
         for (ObjectSink sink : sinks) {
             if (!(sink instanceof AlphaNode alpha)) {
                 return false;
@@ -227,8 +247,8 @@ public final class AlphaFilter {
                     .equals(Optional.of(field.name));
             if (!ofSeries) {
                 nodes.add(alpha);
-            } else if (alpha.getConstraint().isAllowed(reading, session)
-                    && !collect(alpha.getObjectSinkPropagator().getSinks(), reading, field, session, nodes)) {
+            } else if (alpha.getConstraint().isAllowed(fact, session)
+                    && !collect(alpha.getObjectSinkPropagator().getSinks(), fact, field, session, nodes)) {
                 return false;
             }
         }

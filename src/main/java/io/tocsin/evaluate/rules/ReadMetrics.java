@@ -4,7 +4,6 @@ import io.tocsin.evaluate.parse.EventSpec;
 import io.tocsin.evaluate.tables.ExpectedMetric;
 import io.tocsin.evaluate.tables.LimitGroup;
 import io.tocsin.model.Metric;
-import io.tocsin.model.Reading;
 import io.tocsin.sources.CounterRate;
 import java.util.HashSet;
 import java.util.List;
@@ -16,31 +15,27 @@ import java.util.Set;
  *
  * @param all whether every metric is read, whatever its name
  * @param names the names that are read, as readings have them: a counter by the name of its rate
- * @param ofTables those of the names whose newest readings the rules of {@link io.tocsin.evaluate.tables.LimitDrl} judge
  * @param endings all names that end in one of these are read too, such as {@code _up}
  */
-public record ReadMetrics(boolean all, Set<String> names, Set<String> ofTables, Set<String> endings) {
+public record ReadMetrics(boolean all, Set<String> names, Set<String> endings) {
     private static final Set<String> NAME_FIELDS = Set.of("name", "metric");
 
     public ReadMetrics {
         names = Set.copyOf(names);
-        ofTables = Set.copyOf(ofTables);
         endings = Set.copyOf(endings);
     }
 
     /** Finds what files without errors read. The patterns of disabled rules count too, because {@code why-not} explains them. */
     public static ReadMetrics of(RuleFiles files) {
-        Set<String> ofTables = new HashSet<>();
-        for (LimitGroup group : files.limits()) {
-            if (group.absence()) {
-                ofTables.addAll(ExpectedMetric.readingNames(group.metric()));
-            } else if (!group.windowed()) {
-                ofTables.add(group.metric());
-            }
-        }
         Set<String> names = new HashSet<>(files.trends());
         boolean all = names.remove("*");
-        names.addAll(ofTables);
+        for (LimitGroup group : files.limits()) {
+            if (group.absence()) {
+                names.addAll(ExpectedMetric.readingNames(group.metric()));
+            } else if (!group.windowed()) {
+                names.add(group.metric());
+            }
+        }
         files.windows().values().stream()
                 .flatMap(List::stream)
                 .map(needs -> needs.spec().metric())
@@ -65,7 +60,7 @@ public record ReadMetrics(boolean all, Set<String> names, Set<String> ofTables, 
                 }
             }
         }
-        return new ReadMetrics(all, names, ofTables, endings);
+        return new ReadMetrics(all, names, endings);
     }
 
     /** Empty if the input does not compare the name in this way, or with an escape that only the compiler decodes. */
@@ -94,10 +89,5 @@ public record ReadMetrics(boolean all, Set<String> names, Set<String> ofTables, 
     /** Whether these rules read all that others do. */
     public boolean containsAll(ReadMetrics others) {
         return all || !others.all && names.containsAll(others.names) && endings.containsAll(others.endings);
-    }
-
-    /** Whether a row of a limit table may judge a reading, or miss it. */
-    public boolean isOfTable(Reading reading) {
-        return reading.metric() != null && ofTables.contains(reading.metric());
     }
 }

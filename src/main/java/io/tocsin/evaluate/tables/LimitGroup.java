@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.kie.api.runtime.rule.Match;
 
@@ -129,6 +130,24 @@ public final class LimitGroup {
     public boolean inHysteresis(Object fact) {
         LimitRow row = row(fact);
         return row != null && row.inHysteresis(row.figure(fact));
+    }
+
+    /** By metric, whether the rules of some groups may match a reading or window. A row that expects a metric needs every reading. */
+    public static Map<String, Predicate<Object>> byMetric(List<LimitGroup> groups) {
+        Map<String, Predicate<Object>> tests = new HashMap<>();
+        for (LimitGroup group : groups) {
+            if (group.absence()) {
+                ExpectedMetric.readingNames(group.metric()).forEach(name -> tests.put(name, _ -> true));
+            } else {
+                tests.merge(group.metric(), group::isUnclear, Predicate::or);
+            }
+        }
+        return tests;
+    }
+
+    private boolean isUnclear(Object fact) {
+        LimitRow row = windowed() == fact instanceof Window ? row(fact) : null;
+        return row != null && (row.crossed(row.figure(fact)) || row.inHysteresis(row.figure(fact)));
     }
 
     /** Whether rows of this severity or a higher one may have raised an alert. */

@@ -18,8 +18,10 @@ import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
+import io.tocsin.model.Statistics;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -99,6 +101,39 @@ class AlphaFilterTest {
                 insertLogical(Finding.of("odd", $u).warning("odd").value($u.usagePercent()));
             end
             """;
+
+    private static final Map<String, String> OF_WINDOWS_AND_ROWS =
+            Map.of("site/windows.drl", """
+            package rules;
+            import io.tocsin.model.*;
+            import static io.tocsin.model.Rules.*;
+
+            rule "a window is high, and no other is low"
+            when
+                $w : Window(metric == "queue", over == "1m", mean > limit(60))
+                not Window(metric == "limit", over == "1m", value < 20, node == $w.node)
+            then
+                insertLogical(Finding.of("queue_high", $w).warning("high").value($w.mean()));
+            end
+
+            rule "a total is high"
+            when
+                $t : Total(metric == "other", sum > 220)
+            then
+                insertLogical(Finding.of("sum_high", $t).warning("high").value($t.sum()));
+            end
+            """, "site/limits.csv", """
+            metric,node,direction,limit,window,severity,alert,clear,hold,runbook
+            other,n1,max,40,,warning,other_high,,,none: a test
+            other,*,max,70,,warning,other_high,,,none: a test
+            cpu_usage,*,min,20,,warning,cpu_idle,,,none: a test
+            limit,*,max,60,mean over 1m,warning,limit_high,,,none: a test
+            """, "site/exceptions.csv", """
+            alert,severity,node,labels,limit,hold,becomes
+            queue_high,warning,n2,,30,,
+            other_high,warning,n3,,20,,
+            limit_high,warning,n0,,35,,
+            """);
 
     private final RuleSet rules = rules();
 
@@ -184,6 +219,39 @@ class AlphaFilterTest {
             }
         }
         assertThat(compared).isGreaterThan(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void windowsTotalsAndRowsConcludeTheSameAsWithoutIt(long seed) throws Exception {
+        List<Object> filtered = play(seed);
+        System.setProperty(AlphaFilter.SWITCH, "false");
+        try {
+            assertThat(filtered).isEqualTo(play(seed));
+        } finally {
+            System.clearProperty(AlphaFilter.SWITCH);
+        }
+        assertThat(filtered.toString()).contains("queue_high", "sum_high", "other_high", "cpu_idle", "limit_high");
+    }
+
+    /** The findings after each step, and the windows and totals that an explanation would see. */
+    private static List<Object> play(long seed) throws Exception {
+        Random random = new Random(seed);
+        Set<AlertKey> keys = new HashSet<>();
+        List<Object> steps = new ArrayList<>();
+        try (RuleSet rules = RuleSet.of(OF_WINDOWS_AND_ROWS);
+                RuleSession session = session(rules)) {
+            for (int step = 1; step <= 400; step++) {
+                Instant at = T0.plusSeconds(2 * step);
+                session.advance(at);
+                session.put(draw(random, at));
+                session.fire();
+                keys.addAll(session.view().conclusions().drainKeys());
+                steps.add(findings(session, keys));
+                steps.add(Set.copyOf(session.view().lookup().facts(List.of(Statistics.class), 100)));
+            }
+        }
+        return steps;
     }
 
     @Test
