@@ -43,7 +43,7 @@ public final class Recorder implements AutoCloseable {
     /** So much room ends a pause, so that it does not begin again at once. */
     private static final long ROOM_TO_RESUME = 8 << 20;
 
-    /** A lane ticks once a second, and its tick is flushed within another. */
+    /** A lane ticks once a second, and its tick is flushed within another, or at once if it is awaited. */
     private static final long MAX_WRITE_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(2500);
 
     private static final long FLUSH_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -83,6 +83,9 @@ public final class Recorder implements AutoCloseable {
 
     /** All entries before this instant can be read. */
     private volatile Instant flushedUntil = Instant.MIN;
+
+    /** Somebody waits for the entries up to this instant; null if nobody does. */
+    private volatile Instant awaited;
 
     /** Why there is no file: {@link #DISK_FAILED} or {@link #DISK_FULL}. */
     private String outage = DISK_FAILED;
@@ -162,9 +165,11 @@ public final class Recorder implements AutoCloseable {
     /** Waits until the entries up to an instant of the past can be read, for less than three seconds. */
     public void awaitWritten(Instant until) {
         long end = System.nanoTime() + MAX_WRITE_WAIT_NANOS;
+        awaited = until;
         while (!flushedUntil.isAfter(until) && problem == null && System.nanoTime() - end < 0) {
-            LockSupport.parkNanos(FLUSH_NANOS / 20);
+            LockSupport.parkNanos(FLUSH_NANOS / 50);
         }
+        awaited = null;
     }
 
     private static long quarter(Instant at) {
@@ -207,10 +212,10 @@ public final class Recorder implements AutoCloseable {
                 beginQuarter(quarter(entry.at()));
                 write(entry);
             }
-            if (file != null && System.nanoTime() - flushedAtNanos > FLUSH_NANOS) {
+            if (file != null && (System.nanoTime() - flushedAtNanos > FLUSH_NANOS || hasWhatIsAwaited())) {
                 file.flush();
                 flushedAtNanos = System.nanoTime();
-                flushedUntil = written.values().stream().min(Instant::compareTo).orElse(Instant.MIN);
+                flushedUntil = writtenUntil();
                 countBytes();
                 if (!makeRoom(0)) {
                     pause();
@@ -225,6 +230,15 @@ public final class Recorder implements AutoCloseable {
             // also of an entry that cannot be encoded, so that the next file has the later ones
             closeFailedFile(failure);
         }
+    }
+
+    private Instant writtenUntil() {
+        return written.values().stream().min(Instant::compareTo).orElse(Instant.MIN);
+    }
+
+    private boolean hasWhatIsAwaited() {
+        Instant until = awaited;
+        return until != null && !flushedUntil.isAfter(until) && writtenUntil().isAfter(until);
     }
 
     /** Each lane sees for itself that a quarter has begun, and records its state. Another lane may still be in the one before. */
