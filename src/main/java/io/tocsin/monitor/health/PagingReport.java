@@ -105,20 +105,20 @@ public final class PagingReport implements StatusReport {
     @Override
     public Future<JsonObject> get() {
         InForce present = inForce.get();
-        Future<JsonObject> plain = queries.ask(Query.routeBasis()).compose(basis -> {
-            forgetOutdatedTests(basis, present);
-            return test(Map.of());
-        });
+        Future<JsonArray> basis = queries.ask(Query.routeBasis());
         Future<JsonObject> status = receivers.get();
         Future<OnCallResponse> people = onCall.get();
-        return Future.all(plain, status, people)
+        return Future.all(basis, status, people)
                 .compose(all -> {
-                    List<String> routedBy = plain.result().getJsonArray("routed_by", new JsonArray()).stream()
-                            .map(String::valueOf)
-                            .toList();
+                    forgetOutdatedTests(basis.result(), present);
                     PagingVerdict verdict = new PagingVerdict(
                             JsonBinder.fromJson(status.result(), ReceiversResponse.class), people.result());
-                    return setsInUse(routedBy, present).compose(sets -> judge(sets, routedBy, plain.result(), verdict));
+                    return test(Map.of(), verdict).compose(plain -> {
+                        List<String> routedBy = plain.getJsonArray("routed_by", new JsonArray()).stream()
+                                .map(String::valueOf)
+                                .toList();
+                        return setsInUse(routedBy, present).compose(sets -> judge(sets, routedBy, plain, verdict));
+                    });
                 })
                 .map(answer -> answer.put("watchdog", present.watchdog()).put("notes", notes(present)))
                 .timeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
@@ -143,7 +143,7 @@ public final class PagingReport implements StatusReport {
         // one after another, so that a person's own test of the routes is not refused meanwhile
         Future<?> done = Future.succeededFuture();
         for (Map<String, String> labels : asked) {
-            done = done.compose(before -> test(labels)).map(preview -> verdict.add(labels, true, preview));
+            done = done.compose(before -> test(labels, verdict)).map(preview -> verdict.add(labels, true, preview));
         }
         return done.map(all -> verdict.add(
                         Map.of(), sets.isEmpty() || labelled.size() < sets.size() || routedBy.isEmpty(), plain)
@@ -160,11 +160,11 @@ public final class PagingReport implements StatusReport {
         tested.values().removeIf(test -> test.isOutdated(clock.instant(), steady));
     }
 
-    private Future<JsonObject> test(Map<String, String> labels) {
+    private Future<JsonObject> test(Map<String, String> labels, PagingVerdict verdict) {
         List<String> words = Stream.concat(PagingVerdict.words(labels).stream(), Stream.of("severity=critical"))
                 .toList();
         return tested.computeIfAbsent(
-                        labels, _ -> new Test(queries.ask(Query.routeTest(words, null, null)), clock.instant()))
+                        labels, _ -> new Test(queries.ask(Query.firstPages(words, verdict.logs())), clock.instant()))
                 .preview();
     }
 

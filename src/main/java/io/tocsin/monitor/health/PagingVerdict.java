@@ -53,6 +53,11 @@ final class PagingVerdict {
                 .forEach(one -> unconfirmed.add(one.name()));
     }
 
+    /** The receivers that only write to the log. */
+    List<String> logs() {
+        return List.copyOf(logs);
+    }
+
     /** Labels as a test of the routes takes them, such as {@code team=db}. */
     static List<String> words(Map<String, String> labels) {
         return labels.keySet().stream()

@@ -149,6 +149,11 @@ public record Query<R>(Class<R> result, JsonObject json) {
                 .with("at", at);
     }
 
+    /** A {@link #routeTest} for now, which ends once it is known who is paged first and next. Some receivers are only logs. */
+    public static Query<JsonObject> firstPages(List<String> labels, List<String> logs) {
+        return routeTest(labels, null, null).with("logs", new JsonArray(logs));
+    }
+
     /**
      * {@code [{stamp, steady}]} of all lanes. A stamp changes with anything that may change the result of a {@link #routeTest} that names
      * no node. Unless all are steady, that result may also move with the clock.

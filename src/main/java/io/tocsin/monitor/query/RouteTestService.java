@@ -128,9 +128,12 @@ public final class RouteTestService {
             RoutePreview.Setup setup = setups.apply(cluster.cluster());
             String zone = query.getString("time_zone");
             Instant at = AssumedAlert.time(query.getString("at"), now, zone == null ? setup.zone() : ZoneId.of(zone));
+            Set<String> logs = query.getValue("logs") instanceof JsonArray names
+                    ? names.stream().map(String::valueOf).collect(Collectors.toSet())
+                    : null;
             waiting++;
             return executor.<Object>submit(
-                            rules, "route test", LIMIT, () -> RoutePreview.of(rules, setup, cluster, alert, at))
+                            rules, "route test", LIMIT, () -> RoutePreview.of(rules, setup, cluster, alert, at, logs))
                     .onComplete(any -> waiting--)
                     .recover(fault -> Refusals.failed(
                             Failure.BUSY,

@@ -112,6 +112,14 @@ public record PagingRoute(List<Recipient> recipients, String suppressed, boolean
                 .values());
     }
 
+    /** Whether nothing that happens after this time can change the first two rounds, or the {@link #fault}. */
+    boolean isSettledAt(Duration elapsed) {
+        List<List<Recipient>> rounds = reached().rounds();
+        return rounds.size() > 1
+                && rounds.get(0).getFirst().after().compareTo(LATE) <= 0
+                && rounds.get(1).getFirst().after().compareTo(elapsed) < 0;
+    }
+
     /** The same route without the rotas and people that lead to no receiver. */
     public PagingRoute reached() {
         return new PagingRoute(

@@ -55,6 +55,12 @@ final class PreviewSteps {
         return escalations >= MOST_ESCALATIONS;
     }
 
+    /** Whether the steps up to an instant settle who is paged first and next. It gives up where the steps are no longer shown. */
+    boolean settlePaging(Set<String> logs, Instant now) {
+        return steps.size() <= MOST_STEPS
+                && PagingRoute.of(JsonObject.of("steps", json()), logs).isSettledAt(Duration.between(start, now));
+    }
+
     /** Adds what a step of the monitor has done with an alert that has fired. */
     void add(ClusterMonitor monitor, Step step, Alert alert) {
         Change change = new Change(monitor, alert);

@@ -56,6 +56,9 @@ public final class RoutePreview {
     private final PreviewSteps steps;
     private final Set<String> notes;
 
+    /** The receivers that only write to the log, if the question is only who is paged first and next; otherwise null. */
+    private final Set<String> logs;
+
     /** The ids of the alerts that stand for those that are open in the real cluster. */
     private final Set<String> alreadyOpen = new HashSet<>();
 
@@ -84,7 +87,9 @@ public final class RoutePreview {
         }
     }
 
-    private RoutePreview(RuleSet rules, Setup setup, ClusterSketch cluster, AssumedAlert question, Instant start) {
+    private RoutePreview(
+            RuleSet rules, Setup setup, ClusterSketch cluster, AssumedAlert question, Instant start, Set<String> logs) {
+        this.logs = logs;
         this.rules = rules;
         this.setup = setup;
         this.cluster = cluster;
@@ -103,7 +108,17 @@ public final class RoutePreview {
      * @param cluster as {@link ClusterSketch#choose} has chosen it for the question
      */
     public static JsonObject of(RuleSet rules, Setup setup, ClusterSketch cluster, AssumedAlert question, Instant at) {
-        RoutePreview preview = new RoutePreview(rules, setup, cluster, question, at);
+        return of(rules, setup, cluster, question, at, null);
+    }
+
+    /**
+     * The same, which ends as soon as the first two {@linkplain PagingRoute#rounds rounds} of pages are known.
+     *
+     * @param logs the receivers that only write to the log, and so page nobody; null to follow the alert for the whole day
+     */
+    public static JsonObject of(
+            RuleSet rules, Setup setup, ClusterSketch cluster, AssumedAlert question, Instant at, Set<String> logs) {
+        RoutePreview preview = new RoutePreview(rules, setup, cluster, question, at, logs);
         try {
             return preview.run();
         } finally {
@@ -169,7 +184,7 @@ public final class RoutePreview {
     /** Runs until an instant, or until enough steps are known; returns how far it came. */
     private Instant play(NavigableMap<Instant, List<Telemetry>> telemetry, Instant end) {
         ClusterMonitor monitor = simulator.monitor();
-        while (!steps.isFull()) {
+        while (!steps.isFull() && (logs == null || !steps.settlePaging(logs, monitor.now()))) {
             Instant due = monitor.nextDue();
             Instant report = telemetry.isEmpty() ? null : telemetry.firstKey();
             boolean reports = report != null && (due == null || report.isBefore(due));

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,9 +35,13 @@ class PagingTest {
     private LocalAppliance tocsin;
 
     private void start(String rows, String more) throws IOException {
+        start("labels,receivers", rows, more);
+    }
+
+    private void start(String header, String rows, String more) throws IOException {
         Path rules = EditedRules.only(folder.resolve("rules"), "threshold/component", "routing/log")
                 .folder();
-        Files.writeString(rules.resolve("routing/teams.csv"), "labels,receivers\n" + rows);
+        Files.writeString(rules.resolve("routing/teams.csv"), header + "\n" + rows);
         tocsin = new LocalAppliance(folder, rules)
                 .withClock(clock)
                 .config("""
@@ -89,6 +94,21 @@ class PagingTest {
         assertThat(tocsin.run("status").out())
                 .contains("would reach only the log")
                 .doesNotContain("would arrive");
+    }
+
+    @Test
+    void whoIsNextShowsHoweverLateThatIs() throws IOException {
+        start("labels,receivers,escalate", """
+                team=db,ann,ann after 5m; log after 10m; chat after 4h
+                team=web,ann,chat after 5m; late after 10m every 5m
+                """, "");
+        watch("db", "healthy");
+        watch("web", "healthy");
+        JsonArray routes = tocsin.http().getOnceNotBusy("/api/v1/paging").json().getJsonArray("routes");
+        assertThat(List.of(routes.getJsonObject(0), routes.getJsonObject(1)))
+                .map(route -> route.getJsonArray("next").getJsonObject(0))
+                .map(next -> next.getString("name") + " after " + next.getString("after"))
+                .containsExactly("chat after 4h", "chat after 5m");
     }
 
     @Test
