@@ -18,7 +18,7 @@ public final class DidYouMean {
     private static boolean isNear(String found, String word) {
         int most = Math.max(1, Math.max(word.length(), found.length()) / 3);
         // the lengths alone show that a long text differs too much
-        return Math.abs(found.length() - word.length()) <= most && Text.edits(found, word) <= most;
+        return Math.abs(found.length() - word.length()) <= most && Text.edits(found, word, most) <= most;
     }
 
     /** {@code ; did you mean port?}; empty without a word. */

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Formats and parses values, and makes text from outside safe to print. */
 public final class Text {
@@ -190,23 +191,36 @@ public final class Text {
      * treats {@code -} and {@code _} as equal.
      */
     public static int edits(String one, String other) {
-        String a = one.toLowerCase(Locale.ROOT).replace('-', '_');
-        String b = other.toLowerCase(Locale.ROOT).replace('-', '_');
-        int[][] edits = new int[a.length() + 1][b.length() + 1];
-        for (int i = 0; i <= a.length(); i++) {
-            for (int j = 0; j <= b.length(); j++) {
-                if (i == 0 || j == 0) {
-                    edits[i][j] = i + j;
-                    continue;
+        return edits(one, other, Integer.MAX_VALUE);
+    }
+
+    /** The same if they are at most so many, and otherwise any larger number, which it finds sooner. */
+    static int edits(String one, String other, int most) {
+        char[] a = one.toLowerCase(Locale.ROOT).replace('-', '_').toCharArray();
+        char[] b = other.toLowerCase(Locale.ROOT).replace('-', '_').toCharArray();
+        int[] row = IntStream.rangeClosed(0, b.length).toArray();
+        int[] above = new int[row.length];
+        int[] twoAbove = new int[row.length];
+        for (int i = 1; i <= a.length; i++) {
+            int[] free = twoAbove;
+            twoAbove = above;
+            above = row;
+            row = free;
+            row[0] = i;
+            int least = i + Math.abs(a.length - i - b.length);
+            for (int j = 1; j <= b.length; j++) {
+                row[j] = Math.min(above[j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1), 1 + Math.min(above[j], row[j - 1]));
+                if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1]) {
+                    row[j] = Math.min(row[j], twoAbove[j - 2] + 1);
                 }
-                int changed = edits[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                edits[i][j] = Math.min(changed, 1 + Math.min(edits[i - 1][j], edits[i][j - 1]));
-                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
-                    edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
-                }
+                // the rests of both words need at least as many edits as their lengths differ
+                least = Math.min(least, row[j] + Math.abs(a.length - i - (b.length - j)));
+            }
+            if (least > most) {
+                return least;
             }
         }
-        return edits[a.length()][b.length()];
+        return row[b.length];
     }
 
     /** The text as HTML shows it, also in an attribute, with control characters made visible. */

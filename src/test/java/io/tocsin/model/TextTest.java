@@ -3,6 +3,7 @@ package io.tocsin.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,19 @@ class TextTest {
     void editsAreLettersToAddDropChangeOrSwap(String one, String other, int edits) {
         assertThat(Text.edits(one, other)).isEqualTo(edits);
         assertThat(Text.edits(other, one)).isEqualTo(edits);
+    }
+
+    @Test
+    void aBoundOnTheEditsChangesNothingWithinIt() {
+        Random random = new Random(1);
+        for (int i = 0; i < 5000; i++) {
+            String one = Integer.toString(random.nextInt(1 << random.nextInt(16)), 3);
+            String other = Integer.toString(random.nextInt(1 << random.nextInt(16)), 3);
+            int most = random.nextInt(5);
+            assertThat(Math.min(Text.edits(one, other, most), most + 1))
+                    .as("%s and %s within %d", one, other, most)
+                    .isEqualTo(Math.min(Text.edits(one, other), most + 1));
+        }
     }
 
     @Test
