@@ -58,7 +58,7 @@ final class Bases {
         this.present = present;
         this.named = named;
         this.interrupted = interrupted;
-        present.forEach((name, text) -> hashes.put(name, DefaultFiles.hash(text)));
+        present.forEach((name, text) -> hashes.put(name, defaults.hash(name, text)));
         List<String> unedited =
                 present.keySet().stream().filter(this::isAsReleased).toList();
         for (String name : unedited) {

@@ -7,6 +7,7 @@ import io.tocsin.platform.settings.ShippedFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ public final class DefaultFiles {
 
     private final List<String> releases = new ArrayList<>();
     private final Map<String, String> texts;
+    private final Map<String, String> hashes = new HashMap<>();
     private final Function<String, List<String>> releasedTexts;
 
     /** By name and hash, the first release that had this version; the oldest version first. */
@@ -48,7 +50,8 @@ public final class DefaultFiles {
             add(words[2], words[1], releases.size());
         }
         releases.add(THIS_BUILD);
-        texts.forEach((name, text) -> add(name, hash(text), releases.size()));
+        texts.forEach((name, text) -> hashes.put(name, hash(text)));
+        hashes.forEach((name, hash) -> add(name, hash, releases.size()));
     }
 
     /**
@@ -77,6 +80,11 @@ public final class DefaultFiles {
         return Sha256.hex(text).substring(0, 16);
     }
 
+    /** The {@link #hash(String)} of a text under a name, which is known already if the file is as shipped. */
+    String hash(String name, String text) {
+        return text.equals(texts.get(name)) ? hashes.get(name) : hash(text);
+    }
+
     /** The names that any release has shipped, such as {@code rules/threshold/cpu.drl}; sorted. */
     Set<String> names() {
         return versions.keySet();
@@ -103,7 +111,7 @@ public final class DefaultFiles {
     /** The version of a file in a release, or its last one if it was removed before; null if the file is newer than the release. */
     String versionIn(String name, int release) {
         if (release == releases.size() && text(name) != null) {
-            return hash(text(name));
+            return hashes.get(name);
         }
         return versions(name).stream()
                 .filter(version -> releaseOf(name, version) <= release)

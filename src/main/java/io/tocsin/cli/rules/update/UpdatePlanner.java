@@ -45,7 +45,7 @@ final class UpdatePlanner {
             if (!Objects.equals(present.get(name), defaults.text(name))) {
                 entries.put(name, alone(name, found.get(name)));
             } else if (present.containsKey(name)) {
-                found.put(name, List.of(DefaultFiles.hash(present.get(name))));
+                found.put(name, List.of(defaults.hash(name, present.get(name))));
             } else {
                 // it is gone on both sides, but the site may have deleted it before we moved its rules
                 movesOutOf(name, texts(name, bases.isNew(name) ? List.of() : found.get(name)));
@@ -96,7 +96,7 @@ final class UpdatePlanner {
 
     private List<String> texts(String name, List<String> versions) {
         return versions.stream()
-                .map(version -> present.containsKey(name) && version.equals(DefaultFiles.hash(present.get(name)))
+                .map(version -> present.containsKey(name) && version.equals(defaults.hash(name, present.get(name)))
                         ? present.get(name)
                         : defaults.text(name, version))
                 .toList();
@@ -217,7 +217,7 @@ final class UpdatePlanner {
                     lines.put(name, former.of(name));
                 }
             } else if (!versions.isEmpty()) {
-                BaseRecord.Line line = new BaseRecord.Line(versions, DefaultFiles.hash(present.get(name)));
+                BaseRecord.Line line = new BaseRecord.Line(versions, defaults.hash(name, present.get(name)));
                 boolean same = former.of(name).stream().limit(1).anyMatch(line::equals);
                 lines.put(name, same ? former.of(name) : List.of(line));
             }
