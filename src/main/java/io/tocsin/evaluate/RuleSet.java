@@ -111,7 +111,7 @@ public final class RuleSet implements AutoCloseable {
 
     private final ReadMetrics readMetrics;
     private final List<LimitGroup> limits;
-    private final Map<String, Predicate<Object>> limitsByMetric;
+    private final Map<String, Predicate<Object>> rowFilters;
 
     /** By the names of the rows of limit tables. */
     private final Map<String, LimitGroup> groups = new HashMap<>();
@@ -164,7 +164,7 @@ public final class RuleSet implements AutoCloseable {
         this.events = files.events();
         this.readMetrics = ReadMetrics.of(files);
         this.limits = files.limits();
-        this.limitsByMetric = LimitGroup.byMetric(limits);
+        this.rowFilters = LimitGroup.filtersByMetric(limits);
         limits.forEach(group -> group.rules().forEach(row -> groups.put(row, group)));
         this.reviewProblems = files.reviewProblemsWhileRunning();
         this.factTypes = files.factTypes();
@@ -215,7 +215,7 @@ public final class RuleSet implements AutoCloseable {
                 .filter(group -> group.rows().stream()
                         .anyMatch(row -> runs.test(row.rule().name())))
                 .toList();
-        this.limitsByMetric = other.limitsByMetric;
+        this.rowFilters = other.rowFilters;
         this.groups.putAll(other.groups);
         this.reviewProblems = other.reviewProblems;
         this.factTypes = other.factTypes;
@@ -728,12 +728,12 @@ public final class RuleSet implements AutoCloseable {
                 .toList();
     }
 
-    /** As {@link LimitGroup#byMetric} returns it for the rows of all tables. */
-    Map<String, Predicate<Object>> limitsByMetric() {
-        return limitsByMetric;
+    /** As {@link LimitGroup#filtersByMetric} returns it for the rows of all tables. */
+    Map<String, Predicate<Object>> rowFilters() {
+        return rowFilters;
     }
 
-    /** The filter for the readings of a session of this rule set. */
+    /** The filter for the facts of a session of this rule set. */
     AlphaFilter alphaFilter(KieSession session) {
         KieBase network = session.getKieBase();
         return standIns == null ? compiled.alphaFilter(network) : standIns.networks.alphaFilter(network);

@@ -99,7 +99,7 @@ final class SessionFacts {
 
     void attach(KieSession session, RuleSet rules) {
         this.session = session;
-        this.readings = rules.alphaFilter(session).in(session, rules.limitsByMetric(), exceptions::limitsOf);
+        this.readings = rules.alphaFilter(session).in(session, rules.rowFilters(), exceptions::limitsOf);
         session.insert(new ExpectedMetric.Cluster(settings.cluster()));
         sources.attach(session);
         trends.attach(session);
@@ -473,6 +473,9 @@ final class SessionFacts {
     void reapplyExceptions(List<String> nodes) {
         if (exceptions.table().rows().isEmpty()) {
             return;
+        }
+        if (!nodes.isEmpty() && exceptions.table().setsLimits()) {
+            readings.limitsChanged();
         }
         for (String node : nodes) {
             for (Series one : sources.unpackedOf(node)) {

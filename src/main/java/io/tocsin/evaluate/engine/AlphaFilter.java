@@ -115,6 +115,7 @@ public final class AlphaFilter {
         private final Function<FilteredFact, MarkedLimits.Lookup> limits;
         private DefaultFactHandle probe = new DefaultFactHandle();
         private int probed;
+        private int edition = 1;
 
         private InSession(
                 KieSession session,
@@ -141,15 +142,20 @@ public final class AlphaFilter {
                 String metric = newest instanceof Reading reading ? reading.metric() : ((Statistics) newest).metric();
                 fact.rows = metric == null ? null : rows.get(metric);
                 fact.tests = testsOf(newest, resolver);
-                fact.passed = passes(fact);
+                fact.idleUnder = passes(fact) ? 0 : edition;
                 fact.handle = session.insert(newest);
             } else {
-                boolean passedBefore = fact.passed;
-                fact.passed = passes(fact);
-                if (passedBefore || fact.passed) {
+                boolean wasIdle = fact.idleUnder == edition;
+                fact.idleUnder = passes(fact) ? 0 : edition;
+                if (!wasIdle || fact.idleUnder == 0) {
                     session.update(fact.handle, newest);
                 }
             }
+        }
+
+        /** Passes on the next update of every fact, as the engine may judge the one that it holds by other limits than the filter did. */
+        public void limitsChanged() {
+            edition++;
         }
 
         /** Deletes a fact, if the engine has it. */

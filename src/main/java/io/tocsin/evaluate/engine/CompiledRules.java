@@ -57,7 +57,7 @@ public final class CompiledRules {
         return RuleBases.of(result, excluded);
     }
 
-    /** The filter for the readings of the sessions of a network. */
+    /** The filter for the facts of the sessions of a network. */
     public AlphaFilter alphaFilter(KieBase network) {
         return alphaFilters.computeIfAbsent(network, AlphaFilter::new);
     }

@@ -13,13 +13,13 @@ public abstract class FilteredFact {
     /** Whether a row of a limit table may match the fact; null if no row has its metric. */
     Predicate<Object> rows;
 
-    /** Whether the newest fact passes the constraints that some pattern puts on it alone. */
-    boolean passed;
+    /** The edition of the limits under which the newest fact can match nothing; 0 if it may match. */
+    int idleUnder;
 
     /** The newest fact; null if the engine is to have none. It may hold an older one where that makes no difference to any rule. */
     protected abstract Object forEngine();
 
-    /** Forgets the session, which is about to be replaced and would otherwise stay in memory. */
+    /** Forgets the session, which would otherwise stay in memory after it has been replaced. */
     public final void detach() {
         handle = null;
         tests = null;

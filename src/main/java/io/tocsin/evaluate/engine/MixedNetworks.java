@@ -54,7 +54,7 @@ public final class MixedNetworks {
         }
     }
 
-    /** The filter for the readings of the sessions of a network. */
+    /** The filter for the facts of the sessions of a network. */
     public AlphaFilter alphaFilter(KieBase network) {
         return alphaFilters.computeIfAbsent(network, AlphaFilter::new);
     }

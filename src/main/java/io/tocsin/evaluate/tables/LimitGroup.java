@@ -133,20 +133,20 @@ public final class LimitGroup {
     }
 
     /** By metric, whether the rules of some groups may match a reading or window. A row that expects a metric needs every reading. */
-    public static Map<String, Predicate<Object>> byMetric(List<LimitGroup> groups) {
+    public static Map<String, Predicate<Object>> filtersByMetric(List<LimitGroup> groups) {
         Map<String, Predicate<Object>> tests = new HashMap<>();
         for (LimitGroup group : groups) {
             if (group.absence()) {
                 ExpectedMetric.readingNames(group.metric()).forEach(name -> tests.put(name, _ -> true));
             } else {
-                tests.merge(group.metric(), group::isUnclear, Predicate::or);
+                tests.merge(group.metric(), group::mayMatch, Predicate::or);
             }
         }
         return tests;
     }
 
-    private boolean isUnclear(Object fact) {
-        LimitRow row = windowed() == fact instanceof Window ? row(fact) : null;
+    private boolean mayMatch(Object fact) {
+        LimitRow row = windowed() == (fact instanceof Window) ? row(fact) : null;
         return row != null && (row.crossed(row.figure(fact)) || row.inHysteresis(row.figure(fact)));
     }
 

@@ -1,6 +1,7 @@
 package io.tocsin.evaluate.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tocsin.evaluate.EvaluateFixtures;
 import io.tocsin.evaluate.PutResult;
@@ -11,8 +12,10 @@ import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.Head;
+import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
@@ -116,6 +119,13 @@ class AlphaFilterTest {
                 insertLogical(Finding.of("queue_high", $w).warning("high").value($w.mean()));
             end
 
+            rule "fails"
+            when
+                $m : Metric(name == "broken")
+            then
+                insertLogical(Finding.of("broken", $m).warning($m.labels().get("none").trim()));
+            end
+
             rule "a total is high"
             when
                 $t : Total(metric == "other", sum > 220)
@@ -133,6 +143,7 @@ class AlphaFilterTest {
             queue_high,warning,n2,,30,,
             other_high,warning,n3,,20,,
             limit_high,warning,n0,,35,,
+            queue_high,warning,n4,env=prod,30,,
             """);
 
     private final RuleSet rules = rules();
@@ -232,6 +243,34 @@ class AlphaFilterTest {
             System.clearProperty(AlphaFilter.SWITCH);
         }
         assertThat(filtered.toString()).contains("queue_high", "sum_high", "other_high", "cpu_idle", "limit_high");
+    }
+
+    @Test
+    void aFindingEndsThoughItsLimitHasChangedBetweenTheFilterAndTheEngine() throws Exception {
+        try (RuleSet rules = RuleSet.of(OF_WINDOWS_AND_ROWS);
+                RuleSession session = session(rules)) {
+            Head node = Head.of("c", "n4", T0, Duration.ofMinutes(10));
+            session.put(new Metric(node, "queue", 50));
+            session.put(new Metric(node, "broken", 1));
+            // the facts go into a new session, which judges them only after the node has got its label
+            session.quarantine(catchThrowableOfType(RuleFault.class, session::fire));
+            session.put(new HealthCheck(
+                    node.labelled(Map.of("env", "prod")),
+                    "node",
+                    CheckResult.PASS,
+                    null,
+                    Map.of(HealthCheck.OBSERVER, "tocsin"),
+                    null));
+            session.fire();
+            Set<AlertKey> keys = new HashSet<>(session.view().conclusions().drainKeys());
+            assertThat(findings(session, keys)).hasSize(1);
+
+            Head later = Head.of("c", "n4", T0.plusSeconds(15), Duration.ofMinutes(10));
+            session.advance(T0.plusSeconds(15));
+            session.put(new Metric(later, "queue", 0));
+            session.fire();
+            assertThat(findings(session, keys)).isEmpty();
+        }
     }
 
     /** The findings after each step, and the windows and totals that an explanation would see. */
