@@ -194,7 +194,7 @@ public final class Text {
         return edits(one, other, Integer.MAX_VALUE);
     }
 
-    /** The same if they are at most so many, and otherwise any larger number, which it finds sooner. */
+    /** The edit distance if it is at most {@code most}, and otherwise some larger number, which takes less time to find. */
     static int edits(String one, String other, int most) {
         char[] a = one.toLowerCase(Locale.ROOT).replace('-', '_').toCharArray();
         char[] b = other.toLowerCase(Locale.ROOT).replace('-', '_').toCharArray();

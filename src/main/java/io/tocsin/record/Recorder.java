@@ -43,7 +43,7 @@ public final class Recorder implements AutoCloseable {
     /** So much room ends a pause, so that it does not begin again at once. */
     private static final long ROOM_TO_RESUME = 8 << 20;
 
-    /** A lane ticks once a second, and its tick is flushed within another, or at once if it is awaited. */
+    /** A lane ticks once a second, and its tick is flushed within another, or sooner if it is awaited. */
     private static final long MAX_WRITE_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(2500);
 
     private static final long FLUSH_NANOS = TimeUnit.SECONDS.toNanos(1);

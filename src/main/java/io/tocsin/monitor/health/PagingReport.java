@@ -58,7 +58,7 @@ public final class PagingReport implements StatusReport {
     private final Supplier<InForce> inForce;
     private final Clock clock;
     private final Map<Map<String, String>, Test> tested = new HashMap<>();
-    private JsonArray testedFor = new JsonArray();
+    private List<Object> testedFor = List.of();
 
     private record Test(Future<JsonObject> preview, Instant at) {
         /** A silence that the test has met will end, so such a result is not steady either. */
@@ -110,9 +110,9 @@ public final class PagingReport implements StatusReport {
         Future<OnCallResponse> people = onCall.get();
         return Future.all(basis, status, people)
                 .compose(all -> {
-                    forgetOutdatedTests(basis.result(), present);
                     PagingVerdict verdict = new PagingVerdict(
                             JsonBinder.fromJson(status.result(), ReceiversResponse.class), people.result());
+                    forgetOutdatedTests(basis.result(), verdict.logs(), present);
                     return test(Map.of(), verdict).compose(plain -> {
                         List<String> routedBy = plain.getJsonArray("routed_by", new JsonArray()).stream()
                                 .map(String::valueOf)
@@ -150,9 +150,9 @@ public final class PagingReport implements StatusReport {
                 .json(labelled.size() - asked.size(), unasked));
     }
 
-    private void forgetOutdatedTests(JsonArray basis, InForce present) {
-        if (!basis.equals(testedFor)) {
-            testedFor = basis;
+    private void forgetOutdatedTests(JsonArray basis, List<String> logs, InForce present) {
+        if (!List.of(basis, logs).equals(testedFor)) {
+            testedFor = List.of(basis, logs);
             tested.clear();
         }
         // a member that differs may be of another version, and tell no basis

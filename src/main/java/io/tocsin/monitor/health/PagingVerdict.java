@@ -55,7 +55,7 @@ final class PagingVerdict {
 
     /** The receivers that only write to the log. */
     List<String> logs() {
-        return List.copyOf(logs);
+        return logs.stream().sorted().toList();
     }
 
     /** Labels as a test of the routes takes them, such as {@code team=db}. */

@@ -149,7 +149,11 @@ public record Query<R>(Class<R> result, JsonObject json) {
                 .with("at", at);
     }
 
-    /** A {@link #routeTest} for now, which ends once it is known who is paged first and next. Some receivers are only logs. */
+    /**
+     * A {@link #routeTest} for now, which ends once it is known who is paged first and next.
+     *
+     * @param logs the receivers that only write to the log, and so page nobody
+     */
     public static Query<JsonObject> firstPages(List<String> labels, List<String> logs) {
         return routeTest(labels, null, null).with("logs", new JsonArray(logs));
     }

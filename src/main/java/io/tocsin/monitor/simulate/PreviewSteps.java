@@ -55,8 +55,8 @@ final class PreviewSteps {
         return escalations >= MOST_ESCALATIONS;
     }
 
-    /** Whether the steps up to an instant settle who is paged first and next. It gives up where the steps are no longer shown. */
-    boolean settlePaging(Set<String> logs, Instant now) {
+    /** Whether the steps up to an instant settle who is paged first and next. False once there are more than {@link #finish} keeps. */
+    boolean isPagingSettled(Set<String> logs, Instant now) {
         return steps.size() <= MOST_STEPS
                 && PagingRoute.of(JsonObject.of("steps", json()), logs).isSettledAt(Duration.between(start, now));
     }

@@ -184,7 +184,7 @@ public final class RoutePreview {
     /** Runs until an instant, or until enough steps are known; returns how far it came. */
     private Instant play(NavigableMap<Instant, List<Telemetry>> telemetry, Instant end) {
         ClusterMonitor monitor = simulator.monitor();
-        while (!steps.isFull() && (logs == null || !steps.settlePaging(logs, monitor.now()))) {
+        while (!steps.isFull() && (logs == null || !steps.isPagingSettled(logs, monitor.now()))) {
             Instant due = monitor.nextDue();
             Instant report = telemetry.isEmpty() ? null : telemetry.firstKey();
             boolean reports = report != null && (due == null || report.isBefore(due));
