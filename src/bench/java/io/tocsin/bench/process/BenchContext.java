@@ -11,8 +11,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +24,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
 
 /**
  * The environment of a bench that starts processes: temporary folder, Vert.x, progress. Closes everything that it is
@@ -247,17 +248,27 @@ public final class BenchContext {
         }
 
         private static List<String> ownFlags(Path jar, String file) throws IOException {
-            URL[] beside = jar == null
-                    ? new URL[0]
-                    : new URL[] {jar.resolveSibling("tocsin-bench.jar").toUri().toURL()};
-            try (URLClassLoader version =
-                            new URLClassLoader(beside, jar == null ? JavaCommand.class.getClassLoader() : null);
-                    InputStream text = version.getResourceAsStream(file)) {
-                return text == null
-                        ? List.of()
-                        : new String(text.readAllBytes(), StandardCharsets.UTF_8)
-                                .lines()
-                                .toList();
+            if (jar == null) {
+                return lines(JavaCommand.class.getClassLoader().getResourceAsStream(file));
+            }
+            Path beside = jar.resolveSibling("tocsin-bench.jar");
+            if (!Files.exists(beside)) {
+                return List.of();
+            }
+            try (ZipFile version = new ZipFile(beside.toFile())) {
+                ZipEntry flags = version.getEntry(file);
+                return flags == null ? List.of() : lines(version.getInputStream(flags));
+            } catch (ZipException damaged) {
+                throw new BenchFault(beside + ": " + damaged.getMessage()
+                        + "; copy it again, as it has the flags of Java with which that version runs");
+            }
+        }
+
+        private static List<String> lines(InputStream text) throws IOException {
+            try (text) {
+                return new String(text.readAllBytes(), StandardCharsets.UTF_8)
+                        .lines()
+                        .toList();
             }
         }
 

@@ -1,9 +1,11 @@
 package io.tocsin.bench.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tocsin.LauncherFlags;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,14 @@ class JavaCommandTest {
         assertThat(command(folder.resolve("tocsin.jar")))
                 .contains("-XX:+UseG1GC")
                 .doesNotContain("-XX:-UsePerfData");
+    }
+
+    @Test
+    void versionWhoseFlagsCannotBeReadIsNotComparedWithout() throws IOException {
+        Files.createFile(folder.resolve("tocsin-bench.jar"));
+        assertThatThrownBy(() -> command(folder.resolve("tocsin.jar")))
+                .isInstanceOf(BenchFault.class)
+                .hasMessageContaining("tocsin-bench.jar: zip file is empty; copy it again");
     }
 
     private List<String> command(Path jar) throws IOException {
