@@ -23,7 +23,7 @@
     <tocsin.platform>linux-x64</tocsin.platform>
     <!-- whoever publishes the Debian package gives a name and an address with -Ddeb.maintainer -->
     <deb.maintainer>The Tocsin authors &lt;&gt;</deb.maintainer>
-    <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-09T00:00:00Z</project.build.outputTimestamp>
 
     <!-- the previous release: .ci/release upgrades from it, and files that have not changed since then keep their format -->
     <tocsin.previous.commit>188e5dc70c3e946045e9b45424c51a99c93e5a67</tocsin.previous.commit>
@@ -39,10 +39,12 @@
     <enablePropertiesElement>false</enablePropertiesElement>
     <!-- for each test; flags that make tests last longer need more -->
     <it.limit>10m</it.limit>
+    <!-- the highest tier of the JIT compiler in tests; 4 pays off only in one that computes for many minutes -->
+    <jit.tier>1</jit.tier>
     <!-- what tests run is compiled quickly rather than well, unless they measure; the code cache that Java chooses then is so
          small that clearing it takes a tenth of the time. Without the size of the metaspace, loading classes causes full
          collections; large pages spare page faults, which are slow on virtual machines -->
-    <quick>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:-UseAdaptiveSizePolicy -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</quick>
+    <quick>-XX:TieredStopAtLevel=${jit.tier} -XX:+UseParallelGC -XX:-UseAdaptiveSizePolicy -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</quick>
     <!-- A thread of JUnit that waits for Drools' pool would run other test classes in the middle of its test. Tests with the
          same rules compile them only once, into the folder tocsin.compiled. -->
     <argLine>${quick} -Djava.awt.headless=true --add-opens=java.base/java.lang=ALL-UNNAMED
