@@ -133,12 +133,12 @@ class TeamOutageStoryIT {
         assertOneMessageAndItsEnd(Map.of("web", "sw1"));
     }
 
-    /** No row fits a switch that two teams share, so its own route is the shipped one. */
+    /** No row fits a switch that two teams share, so its own routes are the default ones, to Slack and the rota. */
     @Test
     void switchOfBothTeamsFails() {
         outage("web-3", "db-1");
 
-        assertOneMessageAndItsEnd(Map.of("db", "sw2", "web", "sw2", "slack", "sw2"));
+        assertOneMessageAndItsEnd(Map.of("db", "sw2", "web", "sw2", "slack", "sw2", "oncall", "sw2"));
     }
 
     @Test
