@@ -41,6 +41,8 @@ final class Chain implements AutoCloseable {
                         http: {link: "https://tocsin.example.org"}
                         telemetry: {record: true}
                         oncall:
+                          # the clock begins at the real time, as the browser's does, and warnings would wait at night
+                          quiet_hours: none
                           people: {ann: {receivers: [ann-phone]}, bob: {receivers: [bob-phone]}}
                         receivers:
                           ann-phone: {type: webhook, preset: ntfy, url: "%s"}
