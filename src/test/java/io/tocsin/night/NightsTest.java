@@ -10,6 +10,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays generated nights. {@link PlayNights} plays any other seeds, and {@link KeptNightsTest} the nights that have failed once. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -26,10 +27,12 @@ class NightsTest {
         play(NightKind.MIXED, 10_000, 50);
     }
 
-    @Test
+    /** Fifty at a time, since the time limit that ends a hanging test applies to each of them. */
     @Slow
-    void moreNightsOfAllKinds() {
-        play(NightKind.MIXED, 10_050, 300);
+    @ParameterizedTest(name = "from {0}")
+    @ValueSource(longs = {10_050, 10_100, 10_150, 10_200, 10_250, 10_300})
+    void moreNightsOfAllKinds(long first) {
+        play(NightKind.MIXED, first, 50);
     }
 
     @Release

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * How long {@code try --watch} takes against a running Tocsin, beside {@code replay} with the same draft. With
- * {@code -Dtocsin.figures=true} it has the size that docs/operations/benchmarks.md names, and prints the figures.
+ * {@code -Dtocsin.figures=true} it has the size of a real site, and prints the figures.
  */
 @Isolated
 @Slow
