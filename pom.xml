@@ -50,7 +50,8 @@
     <argLine>${quick} -Djava.awt.headless=true --add-opens=java.base/java.lang=ALL-UNNAMED
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
       -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory -Dhazelcast.logging.type=slf4j
-      -Ddrools.parallelLambdaExternalization=false "-Dtocsin.compiled=${project.build.directory}/compiled"
+      -Ddrools.parallelLambdaExternalization=false -Ddrools.parallelRulesBuildThreshold=-1
+      "-Dtocsin.compiled=${project.build.directory}/compiled"
       -Djunit.jupiter.execution.timeout.default=${it.limit} -Dtocsin.excluded=${excludedGroups}</argLine>
 
     <!-- not every module is published at every patch version: the mail client is at neither 5.2.4 nor 5.2.5 -->
