@@ -96,6 +96,13 @@ public final class SilenceCommand extends CommandGroup {
             reply.changed(silence, "silenced", end + "  " + alerts(silence) + Json.text(silence, "id"));
             return silence;
         }
+
+        /** Says so if a change has led to another silence than the one that was named. */
+        void noteNewId(String named, JsonNode silence) {
+            if (!Json.text(silence, "id").startsWith(named)) {
+                reply.note("it has a new id, and " + named + " has ended");
+            }
+        }
     }
 
     /** What the commands share that take matchers and a beginning. */
@@ -125,7 +132,7 @@ public final class SilenceCommand extends CommandGroup {
         }
 
         /** Sends a request, and prints the silence with what it does not cover. */
-        void save(String path, ObjectNode body) {
+        JsonNode save(String path, ObjectNode body) {
             JsonNode silence = send(path, body);
             if (silence.has("account_matchers") && body.has("matchers")) {
                 reply.note("it covers only " + String.join(" ", Json.texts(silence.path("account_matchers")))
@@ -136,6 +143,7 @@ public final class SilenceCommand extends CommandGroup {
             } else {
                 Json.texts(silence.path("warnings")).forEach(warning -> reply.note("warning: " + warning));
             }
+            return silence;
         }
 
         /** Whether a beginning means now, as 23:00 does at 23:12. The member would take it for tomorrow. Says so if it does. */
@@ -344,7 +352,7 @@ public final class SilenceCommand extends CommandGroup {
         @Override
         protected int run() {
             requireOneEnd(duration);
-            send(pathOf(id), request(duration).put("extend", true));
+            noteNewId(id, send(pathOf(id), request(duration).put("extend", true)));
             return 0;
         }
     }
@@ -394,7 +402,7 @@ public final class SilenceCommand extends CommandGroup {
             }
             // the member takes any past instant for now
             ObjectNode body = withStart(request(duration), Instant.EPOCH.toString());
-            save(pathOf(id), matchers.isEmpty() ? body : withMatchers(body));
+            noteNewId(id, save(pathOf(id), matchers.isEmpty() ? body : withMatchers(body)));
             return 0;
         }
     }
@@ -483,7 +491,13 @@ public final class SilenceCommand extends CommandGroup {
             String by = ApiClient.encode(actor.name(terminal));
             for (String id : ids) {
                 JsonNode silence = api().delete(pathOf(id) + "?expired_by=" + by);
-                reply.changed(silence, "expired", Json.text(silence, "id"));
+                if (silence.has("warnings")) {
+                    reply.print(silence, List.of(Json.text(silence, "id")), () -> {});
+                    Json.texts(silence.path("warnings"))
+                            .forEach(why -> reply.warn("warning: nothing was expired for " + id + ": " + why));
+                } else {
+                    reply.changed(silence, "expired", Json.text(silence, "id"));
+                }
             }
             return 0;
         }

@@ -174,12 +174,7 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     public Future<JsonObject> edit(String id, JsonObject changes, AccountScope scope) {
         return changeable(id, scope).compose(former -> {
             if (former.earlyEnd() != null) {
-                return failed(
-                        Failure.CONFLICT,
-                        Objects.requireNonNullElse(former.earlyEnd().by(), "somebody")
-                                + " has ended or replaced this silence at "
-                                + new TimeParser(zone.get(), clock.get()).text(former.endsAt())
-                                + "; look for its successor in the list of silences before you add a new one");
+                return failed(Failure.CONFLICT, endedEarly(former) + " before you add a new one");
             }
             try {
                 return write(changes, former, scope);
@@ -187,6 +182,13 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
                 return failed(Failure.INVALID, invalid.getMessage());
             }
         });
+    }
+
+    private String endedEarly(Silence silence) {
+        return Objects.requireNonNullElse(silence.earlyEnd().by(), "somebody")
+                + " has ended or replaced this silence at "
+                + new TimeParser(zone.get(), clock.get()).text(silence.endsAt())
+                + "; look for a successor in the list of silences";
     }
 
     /** @param former the silence that is edited; null for a new one */
@@ -318,7 +320,10 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
         return changeable(id, scope).compose(silence -> {
             Instant now = clock.get();
             if (!silence.endsAt().isAfter(now)) {
-                return Future.succeededFuture(SilenceJson.encode(silence, now));
+                // a repeated request is no failure, but after an edit its author would believe that the alerts page
+                // again
+                List<String> warnings = silence.earlyEnd() == null ? List.of() : List.of(endedEarly(silence));
+                return Future.succeededFuture(CommandKeys.warned(SilenceJson.encode(silence, now), warnings));
             }
             Silence ended = silence.endedBy(Text.clean(by), now);
             return Future.fromCompletionStage(store.save(ended), context)
