@@ -32,6 +32,7 @@ public final class Runbooks {
     private static final int MAX_BYTES = 256 * 1024;
 
     private static final String IN_JAR = "/io/tocsin/shipped/";
+    private static final String MANUAL = "/io/tocsin/manual/";
 
     private static final Pattern BEFORE_SECTION = Pattern.compile("(?i)(?<=\\.md)#");
 
@@ -53,9 +54,16 @@ public final class Runbooks {
         return roots;
     }
 
-    /** Whether a file has the content of the shipped runbook with this path, which is shown where that file is missing. */
-    public static boolean isAsShipped(String runbook, Path file) {
-        try (InputStream shipped = Runbooks.class.getResourceAsStream(IN_JAR + runbook)) {
+    /** Whether the jar has a runbook with this path, which is shown where that file is missing. */
+    public static boolean isShipped(String runbook) {
+        return markdownBelow(runbook)
+                .filter(path -> Runbooks.class.getResource(IN_JAR + path) != null)
+                .isPresent();
+    }
+
+    /** Whether a file has the content of the shipped runbook, or of the other page of the manual, with this path. */
+    public static boolean isAsShipped(String page, Path file) {
+        try (InputStream shipped = Runbooks.class.getResourceAsStream((isShipped(page) ? IN_JAR : MANUAL) + page)) {
             return shipped != null && Arrays.equals(shipped.readAllBytes(), Files.readAllBytes(file));
         } catch (IOException unreadable) {
             return false;
@@ -141,7 +149,7 @@ public final class Runbooks {
      * path below another root is another folder; for a path without a folder, it is the whole working directory.
      */
     private List<Path> rootsOf(String runbook) {
-        if (Runbooks.class.getResource(IN_JAR + runbook) != null && runbook.contains("/")) {
+        if (isShipped(runbook)) {
             return roots;
         }
         return roots.stream()

@@ -125,7 +125,8 @@ class BackupCommandsTest {
         store("main");
         Files.setPosixFilePermissions(data.resolve("tocsin.db"), PosixFilePermissions.fromString("rw-r--r--"));
         write("rules/threshold/cpu.drl", ".runbook(\"wiki/ops team/cpu.md#first\")");
-        write("rules/limits.csv", "metric,runbook\r\ndepth,queue.md\r\n");
+        write("rules/limits.csv", "# See: docs/guides/silence.md\r\nmetric,runbook\r\ndepth,queue.md\r\n");
+        write("docs/guides/silence.md", Files.readString(Path.of("docs/guides/silence.md")));
         List<String> own = List.of(
                 "wiki/ops team/cpu.md",
                 "wiki/ops team/linked.md",
@@ -152,6 +153,7 @@ class BackupCommandsTest {
         own.forEach(name -> assertThat(home.resolve(name)).hasSameTextualContentAs(lost.resolve(name)));
         assertThat(home.resolve("README.md")).doesNotExist();
         assertThat(home.resolve("docs/runbooks/cpu.md")).as("the jar has it").doesNotExist();
+        assertThat(home.resolve("docs/guides")).as("a comment names the manual").doesNotExist();
         assertThat(Files.getPosixFilePermissions(data)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
         assertThat(Files.getPosixFilePermissions(data.resolve("tocsin.db")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));

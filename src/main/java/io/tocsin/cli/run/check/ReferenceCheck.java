@@ -262,7 +262,7 @@ public final class ReferenceCheck {
     }
 
     private static boolean exists(Path folder, String runbook, Predicate<String> sections) {
-        if (runbook.contains("://")) {
+        if (runbook.contains("://") || Runbooks.isShipped(runbook)) {
             return true;
         }
         if (Runbooks.sectionOf(runbook).isPresent()) {
