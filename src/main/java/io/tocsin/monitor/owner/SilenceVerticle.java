@@ -174,7 +174,7 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     public Future<JsonObject> edit(String id, JsonObject changes, AccountScope scope) {
         return changeable(id, scope).compose(former -> {
             if (former.earlyEnd() != null) {
-                return failed(Failure.CONFLICT, endedEarly(former) + " before you add a new one");
+                return failed(Failure.CONFLICT, howItEnded(former) + " before you add a new one");
             }
             try {
                 return write(changes, former, scope);
@@ -184,10 +184,12 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
         });
     }
 
-    private String endedEarly(Silence silence) {
-        return Objects.requireNonNullElse(silence.earlyEnd().by(), "somebody")
-                + " has ended or replaced this silence at "
-                + new TimeParser(zone.get(), clock.get()).text(silence.endsAt())
+    private String howItEnded(Silence silence) {
+        String how = silence.earlyEnd() == null
+                ? "this silence has run out"
+                : Objects.requireNonNullElse(silence.earlyEnd().by(), "somebody")
+                        + " has ended or replaced this silence";
+        return how + " at " + new TimeParser(zone.get(), clock.get()).text(silence.endsAt())
                 + "; look for a successor in the list of silences";
     }
 
@@ -320,9 +322,8 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
         return changeable(id, scope).compose(silence -> {
             Instant now = clock.get();
             if (!silence.endsAt().isAfter(now)) {
-                // a repeated request is no failure, but after an edit its author would believe that the alerts page
-                // again
-                List<String> warnings = silence.earlyEnd() == null ? List.of() : List.of(endedEarly(silence));
+                // a repeated request is no failure, but a successor may still mute the alerts
+                List<String> warnings = List.of(howItEnded(silence));
                 return Future.succeededFuture(CommandKeys.warned(SilenceJson.encode(silence, now), warnings));
             }
             Silence ended = silence.endedBy(Text.clean(by), now);

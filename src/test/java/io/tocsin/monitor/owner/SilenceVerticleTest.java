@@ -285,6 +285,16 @@ class SilenceVerticleTest {
     }
 
     @Test
+    void expiringASilenceThatHasRunOutSaysSo() {
+        Instant begin = NOW.minusSeconds(600);
+        store.save(ModelFixtures.silence(
+                "s", List.of(LabelMatcher.equal("node", "n1")), begin, NOW.minusSeconds(60), "ann", "disks", begin));
+
+        assertThat(silences.expire("s", "bob", AccountScope.ALL).await().encode())
+                .contains("this silence has run out at");
+    }
+
+    @Test
     void silenceThatHasRunOutIsExtendedFromNowByANewOne() {
         Instant begin = NOW.minusSeconds(600);
         store.save(ModelFixtures.silence(
