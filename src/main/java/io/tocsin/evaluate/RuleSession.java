@@ -118,7 +118,7 @@ public final class RuleSession implements AutoCloseable {
         return nodeUpdates;
     }
 
-    /** What finds the rows of tables whose names are in the wrong letter case. */
+    /** What finds the rows and rules whose names are misspelled. */
     public RowSpellings spellings() {
         return spellings;
     }

@@ -314,8 +314,8 @@ public final class ClusterMonitor implements AutoCloseable {
     }
 
     /**
-     * Warns from now on of names in tables that differ from those of this cluster only in letter case. A simulation does not call
-     * it, as its names are made up.
+     * Warns from now on of names in tables and rules that just miss those of this cluster, as by their letter case. A simulation does
+     * not call it, as its names are made up.
      */
     public void checkSpellings() {
         parts.telemetryFindings.checkSpellings();

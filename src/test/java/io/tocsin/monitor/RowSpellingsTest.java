@@ -19,8 +19,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A running monitor names the rows of tables that match nothing because of their letter case. */
+/** A running monitor names the rows and rules that match nothing because of their letter case, or because they name a counter. */
 class RowSpellingsTest {
     private static final String TYPE = "row_spelling";
     private static final String LIMITS = "metric,node,labels,direction,limit,clear,hold,severity,runbook\n";
@@ -44,8 +45,31 @@ class RowSpellingsTest {
     }
 
     private void start(String table) throws Exception {
-        fixture = new MonitorFixture(table(table));
+        start(table(table));
+    }
+
+    private RuleSet rule(String pattern) throws Exception {
+        loaded.add(RuleSet.of(Map.of("site/pay.drl", """
+                package rules;
+                import io.tocsin.model.*;
+                rule "payments fail"
+                when
+                    $it : %s
+                then
+                    insertLogical(Finding.of("payments", $it).critical("payments fail"));
+                end
+                """.formatted(pattern))));
+        return loaded.getLast();
+    }
+
+    private void start(RuleSet rules) throws Exception {
+        fixture = new MonitorFixture(rules);
         fixture.monitor().checkSpellings();
+    }
+
+    private static String limit(String metric, String window, String direction, String limit) {
+        return "metric,window,direction,limit,node,clear,hold,severity,runbook\n"
+                + String.join(",", metric, window, direction, limit, "shop,,10m,critical,none: test");
     }
 
     private static Metric temperature(String node, int second) {
@@ -81,6 +105,103 @@ class RowSpellingsTest {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            errors_total,      '',           errors_per_second
+            pay_seconds_count, '',           pay_seconds_count_per_second
+            pay_seconds_count, mean over 5m, pay_seconds_count_per_second
+            """)
+    void rowOnTheValueOfACounterIsToldTheNameOfItsRate(String counter, String window, String rate) throws Exception {
+        start(limit(counter, window, "max", "30"));
+        fixture.put(0, metric("shop", rate, 0, 40));
+        fixture.advance(121);
+
+        assertThat(fixture.alert(TYPE).state()).isEqualTo(AlertState.FIRING);
+        assertThat(fixture.alert(TYPE).message())
+                .isEqualTo(
+                        "site/t.csv:2: the metric \"%s\" matches nothing, as it is a counter, which arrives as its rate \"%s\"",
+                        counter, rate);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            errors_per_second, '',               max,    30, errors_per_second
+            errors_total,      mean over 5m,     max,    30, errors_per_second
+            errors_total,      '',               absent, '', errors_per_second
+            pay_seconds_count, increase over 5m, max,    30, pay_seconds_count_per_second
+            """)
+    void rowThatTakesTheRateIsRight(String metric, String window, String direction, String limit, String rate)
+            throws Exception {
+        start(limit(metric, window, direction, limit));
+        fixture.put(0, metric("shop", rate, 0, 1));
+        fixture.advance(121);
+
+        assertThat(fixture.isOpen(TYPE)).isFalse();
+    }
+
+    @Test
+    void ruleOnACounterIsWarnedOfAcrossARestartUntilItNamesTheRate() throws Exception {
+        start(rule("Metric(name == \"pay_seconds_count\", value > 30)"));
+        fixture.put(0, metric("shop", "pay_seconds_count_per_second", 0, 1));
+        fixture.advance(121);
+        String message = "site/pay.drl:3: the metric \"pay_seconds_count\" matches nothing, as it is a counter, which"
+                + " arrives as its rate \"pay_seconds_count_per_second\"";
+        assertThat(fixture.alert(TYPE).message()).isEqualTo(message);
+
+        fixture.restart(140);
+        fixture.monitor().checkSpellings();
+        fixture.advance(600);
+        assertThat(fixture.alert(TYPE).message()).isEqualTo(message);
+        assertThat(fixture.kinds(TYPE)).containsOnlyOnce("FIRED");
+
+        fixture.reload(610, rule("Metric(name == \"pay_seconds_count_per_second\", value > 30)"));
+        assertThat(fixture.isOpen(TYPE)).isFalse();
+    }
+
+    @Test
+    void savedRuleOnACounterIsComparedWithTheKnownSeries() throws Exception {
+        start(rule("Metric(name == \"queue\", value > 30)"));
+        fixture.put(0, metric("shop", "errors_per_second", 0, 1));
+        fixture.reload(1, rule("Metric(name in (\"queue\", \"errors_total\"), value > 30)"));
+        fixture.advance(130);
+
+        assertThat(fixture.alert(TYPE).message()).contains("\"errors_total\"", "\"errors_per_second\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Metric(name in (\"errors_total\", \"errors_per_second\"), value > 30)",
+                "Window(metric == \"errors_total\", over == \"5m\", increase > 30)"
+            })
+    void ruleThatTakesTheRateIsRight(String pattern) throws Exception {
+        start(rule(pattern));
+        fixture.put(0, metric("shop", "errors_per_second", 0, 0));
+        fixture.advance(121);
+
+        assertThat(fixture.isOpen(TYPE)).isFalse();
+    }
+
+    @Test
+    void gaugeBesideACounterOfItsNameIsRight() throws Exception {
+        start(rule("Metric(name == \"connections\", value > 30)"));
+        fixture.put(0, metric("shop", "connections_per_second", 0, 1));
+        fixture.put(30, metric("shop", "connections", 30, 1));
+        fixture.advance(150);
+
+        assertThat(fixture.kinds(TYPE)).doesNotContain("FIRED");
+        assertThat(fixture.isOpen(TYPE)).isFalse();
+    }
+
+    @Test
+    void ruleOnAMetricInTheWrongLetterCaseIsWarnedOf() throws Exception {
+        start(rule("Metric(name == \"Room_temperature\", value > 30)"));
+        fixture.put(0, temperature("mx-1", 0));
+        fixture.advance(121);
+
+        assertThat(fixture.alert(TYPE).message()).contains("differs in letter case from \"room_temperature\"");
+    }
+
     @Test
     void titleCountsTheNamesIfThereAreSeveral() throws Exception {
         start("node,receivers\nMX-1,ops\nMx-*,dba");
@@ -88,7 +209,7 @@ class RowSpellingsTest {
         fixture.advance(121);
 
         Headline.Parts said = Headline.parts(fixture.alert(TYPE));
-        assertThat(said.title()).isEqualTo("2 names in site/t.csv have the wrong letter case");
+        assertThat(said.title()).isEqualTo("2 names in site/t.csv match nothing");
         assertThat(said.rest()).startsWith("site/t.csv:2: the node").contains("; site/t.csv:3: the node");
     }
 

@@ -64,7 +64,7 @@ public record ReadMetrics(boolean all, Set<String> names, Set<String> endings) {
     }
 
     /** Empty if the input does not compare the name in this way, or with an escape that only the compiler decodes. */
-    private static List<String> literals(RuleInput input, InputSelector.Operator operator) {
+    static List<String> literals(RuleInput input, InputSelector.Operator operator) {
         return input.selectors().stream()
                 .filter(one -> NAME_FIELDS.contains(one.field()) && one.operator() == operator)
                 .map(InputSelector::values)

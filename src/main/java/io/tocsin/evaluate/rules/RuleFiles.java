@@ -118,6 +118,8 @@ public final class RuleFiles {
         routes.addNames(rowNames);
         exceptions.addNames(rowNames);
         reviewProblems.addAll(misspellings());
+        // only for a running session, as the check of DRL has its own warnings about built-in metrics
+        enabled().forEach(rule -> rule.addMetrics(rowNames));
         conflicts = new ConflictCheck(enabled().map(RuleSummary::claims).toList(), tables);
         reviewProblems.addAll(conflicts.problems());
     }
@@ -132,7 +134,7 @@ public final class RuleFiles {
         return check.warningsBeside(reviewProblems);
     }
 
-    /** The names by which the rows of all tables select series and alerts. */
+    /** The names by which the rows of all tables select series and alerts, and the metrics that rules ask for. */
     public RowNames rowNames() {
         return rowNames;
     }

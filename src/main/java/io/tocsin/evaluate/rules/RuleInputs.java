@@ -10,7 +10,6 @@ import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.parse.WindowPattern;
 import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.evaluate.rules.InputSelector.Operator;
-import io.tocsin.evaluate.tables.ExpectedMetric;
 import io.tocsin.evaluate.tables.LimitDirection;
 import io.tocsin.evaluate.tables.LimitRow;
 import io.tocsin.labels.LabelMatcher;
@@ -114,11 +113,8 @@ public final class RuleInputs {
     private static RuleInput of(LimitRow row) {
         boolean absence = row.direction() == LimitDirection.ABSENT;
         boolean checks = (absence || row.window() != null) && row.metric().equals(Statistics.HEALTH_CHECK);
-        List<String> plain = absence ? ExpectedMetric.readingNames(row.metric()) : List.of(row.metric());
-        List<InputSelector> selectors = selectors(
-                row.window() == null ? plain : row.needs().readingNames(),
-                checks,
-                row.labels().matchers());
+        List<InputSelector> selectors =
+                selectors(row.readingNames(), checks, row.labels().matchers());
         String node = row.node().text();
         if (!node.equals("*")) {
             selectors.add(new InputSelector(

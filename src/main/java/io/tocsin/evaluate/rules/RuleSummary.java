@@ -13,7 +13,9 @@ import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.parse.WindowPattern;
 import io.tocsin.evaluate.tables.ExternalReference;
 import io.tocsin.evaluate.tables.RaisedAlert;
+import io.tocsin.evaluate.tables.RowNames;
 import io.tocsin.model.Trend;
+import io.tocsin.sources.CounterRate;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -100,6 +102,19 @@ record RuleSummary(
                 .map(Comparison::literal)
                 .findFirst()
                 .orElse("*");
+    }
+
+    /** Adds the metrics that its patterns ask for by name. A counter and its rate in one pattern are one metric. */
+    void addMetrics(RowNames names) {
+        for (PatternSummary pattern : patterns) {
+            List<String> read = pattern.inputs()
+                    .flatMap(input -> ReadMetrics.literals(input, InputSelector.Operator.EQUALS).stream())
+                    .toList();
+            List<String> rates = read.stream().map(CounterRate::nameOf).toList();
+            read.stream()
+                    .filter(metric -> !rates.contains(metric))
+                    .forEach(metric -> names.addMetric(metric, read, info.ref()));
+        }
     }
 
     String name() {

@@ -276,7 +276,7 @@ public final class LimitTable {
     /** Adds the metrics, nodes and labels that the rows name. */
     public void addNames(RowNames names) {
         for (LimitRow row : rows.values()) {
-            names.addMetric(row.metric(), row.rule());
+            names.addMetric(row.metric(), row.readingNames(), row.rule());
             names.addPatterns(
                     row.metric(), RowNames.NODE, row.rule(), row.node().text());
             row.labels().matchers().forEach(matcher -> names.addMatcher(row.metric(), matcher, row.rule()));

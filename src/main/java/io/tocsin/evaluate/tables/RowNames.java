@@ -4,6 +4,7 @@ import io.tocsin.labels.LabelMatcher;
 import io.tocsin.model.BoundedRegex;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Text;
+import io.tocsin.sources.CounterRate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,8 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The names by which the rows of all tables select series and alerts, indexed without regard to letter case for {@link SpellingCheck}.
- * Each counts as the value of a label, also a metric and the name of a label. Any thread may read it once the tables have filled it.
+ * The names by which the rows of all tables select series and alerts, and the metrics that rules ask for, indexed without regard to
+ * letter case for {@link SpellingCheck}. Each counts as the value of a label, also a metric and the name of a label. Any thread may
+ * read it once it is filled.
  */
 public final class RowNames {
     /** The label whose values are nodes. */
@@ -45,6 +47,8 @@ public final class RowNames {
 
     enum Form {
         TEXT,
+        /** A metric whose rule reads no readings {@code x_per_second}, which are all that a counter has. */
+        GAUGE,
         WILDCARDS,
         EXPRESSION
     }
@@ -61,6 +65,11 @@ public final class RowNames {
             };
             return "the " + what + " " + Text.quoted(text, 80) + (metric.isEmpty() ? "" : " of " + metric);
         }
+
+        /** Whether a metric is the rate of this one, and its rule does not read that. */
+        boolean missesRate(String arrived) {
+            return form == Form.GAUGE && arrived.equals(CounterRate.nameOf(text));
+        }
     }
 
     /** A name with the tests for the values that it matches. */
@@ -72,8 +81,10 @@ public final class RowNames {
         final List<Wanted> patterns = new ArrayList<>();
     }
 
-    void addMetric(String metric, RuleRef row) {
-        add(new Name("", METRIC, metric, Form.TEXT), row);
+    /** Adds the metric that a row or rule writes, with the names of all readings that it takes for it. */
+    public void addMetric(String metric, List<String> readingNames, RuleRef row) {
+        boolean takesRate = readingNames.contains(CounterRate.nameOf(metric));
+        add(new Name("", METRIC, metric, takesRate ? Form.TEXT : Form.GAUGE), row);
     }
 
     /**
@@ -128,12 +139,12 @@ public final class RowNames {
     }
 
     private static void index(Name name, Values values) {
-        if (name.form == Form.TEXT) {
+        if (name.form == Form.TEXT || name.form == Form.GAUGE) {
             for (String text :
                     name.label.equals(METRIC) ? ExpectedMetric.readingNames(name.text) : List.of(name.text)) {
                 values.texts
                         .computeIfAbsent(lower(text), any -> new ArrayList<>(1))
-                        .add(new Wanted(name, text::equals, any -> true));
+                        .add(new Wanted(name, name.missesRate(text) ? _ -> false : text::equals, any -> true));
             }
         } else if (name.form == Form.WILDCARDS) {
             NodePattern inLowerCase = new NodePattern(lower(name.text));

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the names in tables that match none of the values which it is shown, but would match one in another letter case. A name that
- * has matched once is right for good, so two names that really differ in case are not reported. For one thread.
+ * Finds the names in tables and rules that match none of the values which it is shown, but would match one in another letter case, or
+ * as the name of a counter's rate. A name that has matched once is right for good, so two names that really differ in case are not
+ * reported, nor is a gauge {@code x} beside a counter {@code x_total}. For one thread.
  *
  * <p>Such a row is only reported. If it matched, a row that has done nothing so far could take a page away.
  */
@@ -39,17 +40,19 @@ public final class SpellingCheck {
     private boolean changed;
 
     /**
-     * A row with a name that differs from a known one only in case.
+     * A row or rule with a name that matches nothing, and the known one that is probably meant.
      *
-     * @param file the table
+     * @param file the table or rule file
      * @param line from 1
      * @param name such as {@code the node "MX-1"}
      * @param known such as {@code mx-1}
+     * @param rate whether that is the rate of the counter which it names; else the two differ in case
      */
-    public record Misspelling(String file, int line, String name, String known) {
+    public record Misspelling(String file, int line, String name, String known, boolean rate) {
         /** The sentence with both spellings. */
         public String what() {
-            return name + " matches nothing, as it differs in letter case from " + Text.quoted(known, 80);
+            String reason = rate ? "is a counter, which arrives as its rate " : "differs in letter case from ";
+            return name + " matches nothing, as it " + reason + Text.quoted(known, 80);
         }
     }
 
@@ -137,8 +140,12 @@ public final class SpellingCheck {
     public List<Misspelling> found() {
         return names.all().stream()
                 .filter(misspelled::containsKey)
-                .flatMap(name -> names.rowsWith(name).stream()
-                        .map(row -> new Misspelling(row.file(), row.line(), name.describe(), misspelled.get(name))))
+                .flatMap(name -> {
+                    String known = misspelled.get(name);
+                    return names.rowsWith(name).stream()
+                            .map(row -> new Misspelling(
+                                    row.file(), row.line(), name.describe(), known, name.missesRate(known)));
+                })
                 .distinct()
                 .toList();
     }

@@ -8,7 +8,7 @@
  * <ul>
  *   <li>{@link CsvReader} reads the separators and quotes of spreadsheets, and {@link CsvNumber} their numbers.
  *   <li>{@link TableText} finds the header and the rows of any table.
- *   <li>{@link RowNames} has the names in all rows, and {@link SpellingCheck} finds those in the wrong letter case.
+ *   <li>{@link RowNames} has the names in all rows, and {@link SpellingCheck} finds the misspelled ones.
  *   <li>{@link LimitTable} reads a limit table, {@link LimitColumns} has its columns, and {@link LimitRowParser} reads
  *       their cells.
  *   <li>{@link NodeRows} decides which row applies to a node, and {@link LimitDrl} writes the rules that evaluate rows.

@@ -42,7 +42,7 @@ public final class InternalFindings {
     /** Nodes have names that differ in letter case only. */
     public static final String SIMILAR_NODES = "similar_nodes";
 
-    /** Names in a table match nothing, but would in another letter case. The subject is the table. */
+    /** Names in a table or rule file match nothing, but would in another letter case or as a rate. The subject is the file. */
     public static final String ROW_SPELLING = "row_spelling";
 
     /** Alerts of other systems name a machine in a way that leads to no node for certain. The subject is that name. */
@@ -172,7 +172,7 @@ public final class InternalFindings {
         return new ActiveFinding(finding, TELEMETRY, List.of(), 0);
     }
 
-    /** The finding about the misspelled rows of one table. */
+    /** The finding about the misspelled rows or rules of one file. */
     public static ActiveFinding misspelled(List<Misspelling> rows) {
         Map<String, String> known = new TreeMap<>();
         rows.stream().limit(20).forEach(row -> known.put(row.name(), row.known()));
@@ -183,7 +183,7 @@ public final class InternalFindings {
         String more = rows.size() > 3 ? "; and " + (rows.size() - 3) + " more" : "";
         String table = rows.getFirst().file();
         // a title ends at the first colon that follows a few words, which would be that of the second row
-        String title = rows.size() > 1 ? rows.size() + " names in " + table + " have the wrong letter case: " : "";
+        String title = rows.size() > 1 ? rows.size() + " names in " + table + " match nothing: " : "";
         return misspelled(table, Text.clean(title + first) + more, known);
     }
 
@@ -195,7 +195,7 @@ public final class InternalFindings {
                 .context("spellings", known)
                 .runbook("docs/runbooks/built-in/row_spelling.md");
         return new ActiveFinding(
-                finding, new RuleRef("Tocsin checks the names in tables", "(built in)", 0), List.of(), 0);
+                finding, new RuleRef("Tocsin checks the names in rules", "(built in)", 0), List.of(), 0);
     }
 
     /** The finding under a stored alert of the type {@link #ROW_SPELLING}. */

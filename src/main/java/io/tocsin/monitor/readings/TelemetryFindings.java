@@ -94,7 +94,7 @@ public final class TelemetryFindings {
         checksSpellings = true;
     }
 
-    /** Adds a finding for each table with names in the wrong letter case. Returns whether the findings may have changed. */
+    /** Adds a finding for each file with misspelled names. Returns whether the findings may have changed. */
     public boolean updateSpellings() {
         List<Misspelling> rows = checksSpellings ? session.spellings().drain() : null;
         if (rows != null) {
