@@ -117,6 +117,8 @@ final class Playback implements AutoCloseable {
         SessionSettings session = new SessionSettings(
                 "default", null, Duration.ofMinutes(1), Duration.ofHours(24), new SeriesLimit(100_000), ZoneOffset.UTC);
         cluster.open(new MonitorSettings(session, Set.of("log", "slack")), now);
+        // a default rule that names a counter in vain would warn every site with that program
+        cluster.monitor().checkSpellings();
         collector = new PageCollector(home, sources, exporters, now, interval, way == Way.REMOTE_WRITE);
     }
 

@@ -172,7 +172,8 @@ class RowSpellingsTest {
     @ValueSource(
             strings = {
                 "Metric(name in (\"errors_total\", \"errors_per_second\"), value > 30)",
-                "Window(metric == \"errors_total\", over == \"5m\", increase > 30)"
+                "Window(metric == \"errors_total\", over == \"5m\", increase > 30)",
+                "Window(metric == \"errors\", over == \"5m\", increase > 30) not Total(metric == \"errors\", sum == 0)"
             })
     void ruleThatTakesTheRateIsRight(String pattern) throws Exception {
         start(rule(pattern));
@@ -180,6 +181,39 @@ class RowSpellingsTest {
         fixture.advance(121);
 
         assertThat(fixture.isOpen(TYPE)).isFalse();
+    }
+
+    @Test
+    void rowIsRightIfAnotherMakesItsWindowTakeTheRate() throws Exception {
+        start(limit("pay_seconds_count", "increase over 5m", "max", "9000")
+                + "\npay_seconds_count,maximum over 5m,max,30,shop,,,critical,none: test");
+        for (int second = 0; second <= 330; second += 30) {
+            fixture.put(second, metric("shop", "pay_seconds_count_per_second", second, 40));
+        }
+
+        assertThat(fixture.isOpen("pay_seconds_count_maximum_high")).isTrue();
+        assertThat(fixture.isOpen(TYPE)).isFalse();
+    }
+
+    @Test
+    void restartAccusesNoRowThatTakesTheRateWhichAnotherMisses() throws Exception {
+        start(limit("errors_total", "", "max", "30")
+                + "\nerrors_total,increase over 5m,max,30,shop,,,critical,none: test");
+        fixture.put(0, metric("shop", "errors_per_second", 0, 0));
+        fixture.advance(121);
+
+        fixture.restart(140);
+        fixture.monitor().checkSpellings();
+        fixture.advance(600);
+        assertThat(fixture.alert(TYPE).message()).startsWith("site/t.csv:2: ").doesNotContain("site/t.csv:3");
+    }
+
+    @Test
+    void ruleThatListsBothSpellingsIsRight() throws Exception {
+        start(rule("Metric(name in (\"Room_temperature\", \"room_temperature\"), value > 50)"));
+        fixture.put(0, temperature("mx-1", 0));
+
+        assertThat(fixture.alerts()).isEmpty();
     }
 
     @Test

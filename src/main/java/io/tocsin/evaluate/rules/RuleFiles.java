@@ -18,6 +18,7 @@ import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.StaleReadings;
 import io.tocsin.evaluate.parse.WindowNeeds;
+import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.evaluate.tables.ExceptionFiles;
 import io.tocsin.evaluate.tables.ExternalReference;
@@ -114,12 +115,19 @@ public final class RuleFiles {
         limits().forEach(group -> group.rows().forEach(row -> raised.add(RaisedAlert.of(row))));
         exceptions = new ExceptionFiles(exceptionTexts, raised);
         exceptions.problems().forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
-        tables.forEach(table -> table.addNames(rowNames));
+        Set<WindowSpec> ofCounters = windows().values().stream()
+                .flatMap(List::stream)
+                .filter(WindowNeeds::namesCounter)
+                .map(WindowNeeds::spec)
+                .collect(Collectors.toSet());
+        tables.forEach(table -> table.addNames(rowNames, ofCounters));
         routes.addNames(rowNames);
         exceptions.addNames(rowNames);
         reviewProblems.addAll(misspellings());
         // only for a running session, as the check of DRL has its own warnings about built-in metrics
-        enabled().forEach(rule -> rule.addMetrics(rowNames));
+        enabled()
+                .forEach(rule -> rowNames.addMetrics(
+                        rule.readingNames(ofCounters), rule.info().ref()));
         conflicts = new ConflictCheck(enabled().map(RuleSummary::claims).toList(), tables);
         reviewProblems.addAll(conflicts.problems());
     }

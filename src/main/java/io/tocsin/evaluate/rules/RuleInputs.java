@@ -10,6 +10,7 @@ import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.parse.WindowPattern;
 import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.evaluate.rules.InputSelector.Operator;
+import io.tocsin.evaluate.tables.ExpectedMetric;
 import io.tocsin.evaluate.tables.LimitDirection;
 import io.tocsin.evaluate.tables.LimitRow;
 import io.tocsin.labels.LabelMatcher;
@@ -113,8 +114,11 @@ public final class RuleInputs {
     private static RuleInput of(LimitRow row) {
         boolean absence = row.direction() == LimitDirection.ABSENT;
         boolean checks = (absence || row.window() != null) && row.metric().equals(Statistics.HEALTH_CHECK);
-        List<InputSelector> selectors =
-                selectors(row.readingNames(), checks, row.labels().matchers());
+        List<String> plain = absence ? ExpectedMetric.readingNames(row.metric()) : List.of(row.metric());
+        List<InputSelector> selectors = selectors(
+                row.window() == null ? plain : row.needs().readingNames(),
+                checks,
+                row.labels().matchers());
         String node = row.node().text();
         if (!node.equals("*")) {
             selectors.add(new InputSelector(

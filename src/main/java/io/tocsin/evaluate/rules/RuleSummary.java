@@ -11,15 +11,17 @@ import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.parse.WindowPattern;
+import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.evaluate.tables.ExternalReference;
 import io.tocsin.evaluate.tables.RaisedAlert;
-import io.tocsin.evaluate.tables.RowNames;
+import io.tocsin.model.Source;
 import io.tocsin.model.Trend;
 import io.tocsin.sources.CounterRate;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * All that is needed of a rule in DRL once it has been checked, without its syntax tree.
@@ -104,17 +106,23 @@ record RuleSummary(
                 .orElse("*");
     }
 
-    /** Adds the metrics that its patterns ask for by name. A counter and its rate in one pattern are one metric. */
-    void addMetrics(RowNames names) {
-        for (PatternSummary pattern : patterns) {
-            List<String> read = pattern.inputs()
-                    .flatMap(input -> ReadMetrics.literals(input, InputSelector.Operator.EQUALS).stream())
-                    .toList();
-            List<String> rates = read.stream().map(CounterRate::nameOf).toList();
-            read.stream()
-                    .filter(metric -> !rates.contains(metric))
-                    .forEach(metric -> names.addMetric(metric, read, info.ref()));
-        }
+    /**
+     * The names of the readings that its patterns ask for by their metric.
+     *
+     * @param ofCounters the windows that take the rate of their metric for any rule, and therefore for all
+     */
+    List<String> readingNames(Set<WindowSpec> ofCounters) {
+        return Stream.concat(
+                        patterns.stream()
+                                // the name of a source is that of its node
+                                .filter(pattern -> !pattern.is(Source.class))
+                                .flatMap(PatternSummary::inputs)
+                                .flatMap(input -> ReadMetrics.literals(input, InputSelector.Operator.EQUALS).stream()),
+                        needs.windows().stream()
+                                .map(WindowNeeds::spec)
+                                .filter(ofCounters::contains)
+                                .map(spec -> CounterRate.nameOf(spec.metric())))
+                .toList();
     }
 
     String name() {

@@ -83,14 +83,6 @@ public record LimitRow(
                 + metric;
     }
 
-    /** The names of the readings that it takes. Only a window, or the direction {@code absent}, may take those of a counter. */
-    public List<String> readingNames() {
-        if (window != null) {
-            return needs().readingNames();
-        }
-        return direction == LimitDirection.ABSENT ? ExpectedMetric.readingNames(metric) : List.of(metric);
-    }
-
     /** Its limit for people, in the format that its message gives the value. */
     public String limitText() {
         return message(false).unitOfValue(unit).text(limit);

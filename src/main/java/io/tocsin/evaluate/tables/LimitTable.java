@@ -7,6 +7,7 @@ import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.model.Limit;
 import io.tocsin.model.RuleRef;
+import io.tocsin.sources.CounterRate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -273,10 +274,18 @@ public final class LimitTable {
         return covering == null || covering.rule().name().equals(row.rule().name()) ? null : covering;
     }
 
-    /** Adds the metrics, nodes and labels that the rows name. */
-    public void addNames(RowNames names) {
+    /**
+     * Adds the metrics, nodes and labels that the rows name.
+     *
+     * @param ofCounters the windows that take the rate of their metric for any rule, and therefore for all
+     */
+    public void addNames(RowNames names, Set<WindowSpec> ofCounters) {
         for (LimitRow row : rows.values()) {
-            names.addMetric(row.metric(), row.readingNames(), row.rule());
+            boolean takesRate = row.direction() == LimitDirection.ABSENT
+                    || row.window() != null && ofCounters.contains(row.needs().spec());
+            names.addMetrics(
+                    takesRate ? List.of(row.metric(), CounterRate.nameOf(row.metric())) : List.of(row.metric()),
+                    row.rule());
             names.addPatterns(
                     row.metric(), RowNames.NODE, row.rule(), row.node().text());
             row.labels().matchers().forEach(matcher -> names.addMatcher(row.metric(), matcher, row.rule()));

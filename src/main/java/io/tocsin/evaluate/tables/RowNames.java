@@ -66,9 +66,14 @@ public final class RowNames {
             return "the " + what + " " + Text.quoted(text, 80) + (metric.isEmpty() ? "" : " of " + metric);
         }
 
-        /** Whether a metric is the rate of this one, and its rule does not read that. */
-        boolean missesRate(String arrived) {
-            return form == Form.GAUGE && arrived.equals(CounterRate.nameOf(text));
+        /** Whether this is a metric, and a value is the name of its rate. */
+        boolean hasRate(String value) {
+            return label.equals(METRIC) && value.equals(CounterRate.nameOf(text));
+        }
+
+        /** Whether a value is the name of its rate, and its rule does not read that. */
+        boolean missesRate(String value) {
+            return form == Form.GAUGE && hasRate(value);
         }
     }
 
@@ -81,10 +86,19 @@ public final class RowNames {
         final List<Wanted> patterns = new ArrayList<>();
     }
 
-    /** Adds the metric that a row or rule writes, with the names of all readings that it takes for it. */
-    public void addMetric(String metric, List<String> readingNames, RuleRef row) {
-        boolean takesRate = readingNames.contains(CounterRate.nameOf(metric));
-        add(new Name("", METRIC, metric, takesRate ? Form.TEXT : Form.GAUGE), row);
+    /**
+     * Adds the metrics that a row or rule asks for. A counter and its rate are one metric.
+     *
+     * @param readingNames the names of all readings that it takes
+     */
+    public void addMetrics(List<String> readingNames, RuleRef row) {
+        Set<String> rates = readingNames.stream().map(CounterRate::nameOf).collect(Collectors.toSet());
+        for (String metric : inOneCase(readingNames.stream().distinct().toArray(String[]::new))) {
+            if (!rates.contains(metric)) {
+                boolean takesRate = readingNames.contains(CounterRate.nameOf(metric));
+                add(new Name("", METRIC, metric, takesRate ? Form.TEXT : Form.GAUGE), row);
+            }
+        }
     }
 
     /**

@@ -75,8 +75,10 @@ public final class SpellingCheck {
     /** Takes over what was found before a restart: the {@link Misspelling#known} values by {@link Misspelling#name}. */
     public void restore(Map<String, String> found) {
         for (Name name : names.all()) {
-            if (!matched.contains(name) && found.containsKey(name.describe())) {
-                misspelled.put(name, found.get(name.describe()));
+            String known = found.get(name.describe());
+            // one row may take the rate that another with the same metric misses
+            if (known != null && !matched.contains(name) && name.hasRate(known) == name.missesRate(known)) {
+                misspelled.put(name, known);
             }
         }
         changed = true;
