@@ -10,6 +10,9 @@ public final class SeriesLimit {
     /** What a place counts as when the room is divided into shares, so that no name takes all places either. */
     private static final int PLACE_BYTES = 1000;
 
+    /** What the reading of a series that no rule reads takes, which is made only when the series is listed. */
+    private static final int LISTED_BYTES = 750;
+
     private final SeriesLimit parent;
     private final int max;
     private final HeapBudget budget;
@@ -76,6 +79,11 @@ public final class SeriesLimit {
     /** Whether it is the places and not the budget that limit the shares at present. */
     public boolean isShorterOfPlaces() {
         return leftAsBytes(false) < budget.free(false);
+    }
+
+    /** Whether the budget has room to list all series of the process, as every lane does when a recording file begins. */
+    public boolean hasRoomToList() {
+        return parent != null ? parent.hasRoomToList() : (long) held() * LISTED_BYTES <= budget.free(false);
     }
 
     /** How many places are taken. */

@@ -43,6 +43,9 @@ final class LaneRecorder {
     @Limit("newest readings of a lane at the beginning of a recording file")
     private static final int MAX_CONTINUED_READINGS = 200_000;
 
+    /** A cluster with so few series keeps its readings in the recording, also while another has filled the heap. */
+    private static final int FEW_READINGS = 1000;
+
     /** Open alerts rest on far fewer rules; beyond it, the texts are looked up anew. */
     private static final int MAX_KNOWN_TEXTS = 2000;
 
@@ -166,7 +169,9 @@ final class LaneRecorder {
             } else {
                 recording.stateLeftOut(state.size());
             }
-            boolean withReadings = session.size() <= readingsRoom;
+            boolean withReadings = session.size() <= readingsRoom
+                    && (session.size() <= FEW_READINGS
+                            || monitor.settings().session().limit().hasRoomToList());
             if (withReadings) {
                 readingsRoom -= session.size();
             } else {

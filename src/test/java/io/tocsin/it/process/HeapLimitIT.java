@@ -32,6 +32,11 @@ class HeapLimitIT {
     private static final int SAMPLES = 2000;
     private static final int REFUSALS = 20;
 
+    /** The megabytes of the heap that is full with fewer series than a recording file may begin with. */
+    private static final int SMALLEST = 256;
+
+    private static final String LEFT_OUT = "tocsin_recording_state_left_out_total";
+
     @TempDir
     Path folder;
 
@@ -50,6 +55,7 @@ class HeapLimitIT {
         try (ProcessAppliance started = new ProcessAppliance(folder, PackagedJar.PROJECT.resolve("rules"))) {
             appliance = started.flags(LauncherFlags.ofRun(collector).toArray(String[]::new))
                     .flag("-Xmx" + megabytes + "m")
+                    .set("telemetry.record_file_mb=" + (megabytes == SMALLEST ? 3 : 64))
                     .start();
             List<Duration> refusals = new ArrayList<>();
             for (int request = 0; refusals.size() < REFUSALS; request++) {
@@ -77,7 +83,20 @@ class HeapLimitIT {
                 printFigures(megabytes, refusals);
             }
             assertThat(refusals.get(REFUSALS / 2)).isLessThan(Duration.ofSeconds(2));
+            if (megabytes == SMALLEST) {
+                existingSeriesGoOnIntoTheNextRecordingFile();
+            }
         }
+    }
+
+    /** A file begins with the newest readings, for which the full heap has no room. */
+    private void existingSeriesGoOnIntoTheNextRecordingFile() {
+        double before = appliance.http().metric(LEFT_OUT);
+        while (appliance.http().metric(LEFT_OUT) == before) {
+            IntStream.range(0, 10)
+                    .forEach(_ -> assertThat(send(i -> "known-" + i).status()).isEqualTo(204));
+        }
+        assertThat(send(i -> "known-" + i).status()).isEqualTo(204);
     }
 
     /**
