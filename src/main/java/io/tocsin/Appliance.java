@@ -442,7 +442,7 @@ public final class Appliance implements AutoCloseable {
                 problem -> problems.report("recording", problem),
                 clock);
         var recording = new LocalRecording(settings.telemetry().record(), monitor.recorder());
-        return new ReplayVerticle(recording, member, ports.replays(), registry);
+        return new ReplayVerticle(recording, member, capacity::isCrowded, ports.replays(), registry);
     }
 
     /** The key {@code time_zone} at present. */

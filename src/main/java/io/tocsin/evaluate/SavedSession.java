@@ -64,12 +64,15 @@ public final class SavedSession {
      * @param withReadings false to leave them out, as there are too many
      */
     public ResumePoint resumePoint(Instant startedAt, boolean expiryEnabled, boolean withReadings) {
+        return withReadings
+                ? resumePoint(startedAt, expiryEnabled, session.view().readings())
+                : new ResumePoint(startedAt, expiryEnabled, List.of(), List.of(), List.of());
+    }
+
+    /** The same with some of the newest readings. */
+    public ResumePoint resumePoint(Instant startedAt, boolean expiryEnabled, List<Reading> readings) {
         return new ResumePoint(
-                startedAt,
-                expiryEnabled,
-                withReadings ? session.view().readings() : List.of(),
-                withReadings ? facts.sources().times() : List.of(),
-                withReadings ? alerts.all() : List.of());
+                startedAt, expiryEnabled, readings, facts.sources().times(), alerts.all());
     }
 
     /** Goes on where another session stood. Call it after its state and its sources are restored, and before any reading. */

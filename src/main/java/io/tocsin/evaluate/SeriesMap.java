@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,7 @@ public final class SeriesMap {
     private final Map<String, Series> series = new LinkedHashMap<>();
     private final UnreadSeries packed;
     private final ExpiryWheel expiries;
+    private final SeriesLimit limit;
     private final SeriesRoom room;
     private final LastingReadings lasting = new LastingReadings(series::get);
     private final List<String> removed = new ArrayList<>();
@@ -64,7 +66,8 @@ public final class SeriesMap {
     SeriesMap(SessionSettings settings, ExpiryWheel expiries) {
         this.packed = new UnreadSeries(settings, expiries);
         this.expiries = expiries;
-        this.room = new SeriesRoom(settings.limit());
+        this.limit = settings.limit();
+        this.room = new SeriesRoom(limit);
     }
 
     /** The series of a key, or a copy of it if it is packed; null if there is none. */
@@ -244,9 +247,25 @@ public final class SeriesMap {
         return keys;
     }
 
-    /** Adds the newest reading of each series to a list, and to a second one if the series has a warm and fresh trend. */
+    /**
+     * The newest reading of each series, in the order of their first appearance. Those of packed series have to be made, so if the
+     * heap has no room for all, a few {@linkplain UnreadSeries#examples examples} stand for those that are not wanted.
+     *
+     * @param wanted tests the name of a metric
+     * @param most how many packed series of the wanted names are listed then
+     */
+    public List<Reading> listReadings(Predicate<String> wanted, long most) {
+        Stream<Row> rows = limit.hasRoomToList()
+                ? packed()
+                : Stream.concat(
+                        packed().filter(row -> wanted.test(row.metricName())).limit(most),
+                        packed.examples(wanted.negate()));
+        return newest(series.values().stream(), rows).toList();
+    }
+
+    /** Adds the newest readings to a list, with all that a rule reads, and to a second one if the series has a warm and fresh trend. */
     public void listReadings(List<Reading> all, List<Reading> withTrend) {
-        readings(0, null, null).forEach(all::add);
+        all.addAll(listReadings(_ -> false, 0));
         for (Series one : series.values()) {
             if (one.trend != null && one.trend.isFresh()) {
                 withTrend.add(one.reading);
@@ -263,11 +282,13 @@ public final class SeriesMap {
         Stream<UnreadPage> pages = packed.pages()
                 .filter(page ->
                         (node == null || node.equals(page.node.node)) && (type == null || type.equals(Metric.TYPE)));
-        return Stream.<Listed>concat(
-                        unpacked,
-                        UnreadSeries.rows(pages).filter(row -> row.page().round(row.row()) >= round))
-                .sorted(FIRST_APPEARANCE)
-                .map(Listed::newest);
+        return newest(
+                unpacked, UnreadSeries.rows(pages).filter(row -> row.page().round(row.row()) >= round));
+    }
+
+    /** The readings of some series, in the order of their first appearance. Each is made only when the stream reaches it. */
+    static Stream<Reading> newest(Stream<Series> unpacked, Stream<Row> rows) {
+        return Stream.<Listed>concat(unpacked, rows).sorted(FIRST_APPEARANCE).map(Listed::newest);
     }
 
     /** The series that are not packed. All that a rule reads are among them, in the order of their first appearance. */

@@ -3,7 +3,6 @@ package io.tocsin.evaluate;
 import io.tocsin.model.Reading;
 import io.tocsin.tracking.ActiveFinding;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,22 +36,20 @@ public final class SessionRemoval {
      * @return the newest reading of each series that they are without the label, to be put after {@link #endForgetting}
      */
     public Collection<Reading> forget(String label, Map<String, VaryingLabel> byKind) {
-        Stream<Reading> packed = facts.series()
-                .packed()
-                .filter(row -> row.page().labels(row.row()).containsKey(label))
-                .map(UnreadSeries.Row::newest);
-        List<Series> distinguished = Stream.concat(
-                        facts.series().unpacked().stream().map(Series::newest), packed)
+        Stream<UnreadSeries.Row> packed =
+                facts.series().packed().filter(row -> row.labels().containsKey(label));
+        List<String> distinguished = SeriesMap.newest(facts.series().unpacked().stream(), packed)
                 .filter(one -> one.labels().containsKey(label)
                         && !one.head().infoLabels().contains(label)
                         && byKind.containsKey(one.kind())
                         && byKind.get(one.kind()).covers(one.node()))
-                .map(one -> facts.series().get(one.key()))
-                .sorted(Comparator.comparingLong(Series::number))
+                .map(Reading::key)
                 .toList();
-        facts.forget(distinguished);
         Map<String, Reading> newest = new LinkedHashMap<>();
-        for (Series one : distinguished) {
+        // such series may have filled the heap, which then has no room to unpack all of them at once
+        for (String key : distinguished) {
+            Series one = facts.series().get(key);
+            facts.forget(List.of(one));
             Reading reading = facts.varyingLabels().without(one.newest());
             newest.merge(reading.key(), reading, (a, b) -> a.receivedAt().isAfter(b.receivedAt()) ? a : b);
         }

@@ -1,16 +1,19 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.model.BoundedMap;
+import io.tocsin.model.Limit;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +23,9 @@ import java.util.stream.Stream;
  */
 final class UnreadSeries {
     private static final int SHARED_TEXTS = 1024;
+
+    @Limit("examples of the series that no rule reads, while the heap is full")
+    private static final int MOST_EXAMPLES = 10_000;
 
     private final SessionSettings settings;
     private final ExpiryWheel expiries;
@@ -241,6 +247,14 @@ final class UnreadSeries {
 
     Stream<UnreadPage> pages() {
         return pages.stream().filter(Objects::nonNull);
+    }
+
+    /** The first row of each page and of each name, among the names that pass a test. They show which nodes and names there are. */
+    Stream<Row> examples(Predicate<String> names) {
+        Set<Object> met = new HashSet<>();
+        return rows(pages())
+                .filter(row -> names.test(row.metricName()) && met.add(row.page()) | met.add(row.metricName()))
+                .limit(MOST_EXAMPLES);
     }
 
     /** The rows of some pages. */

@@ -57,22 +57,33 @@ final class ExcerptKeeper {
     private final LocalRecording recording;
     private final Store store;
     private final Predicate<String> pages;
+    private final BooleanSupplier crowded;
     private final MeterRegistry registry;
     private Map<String, Examined> examined = new HashMap<>();
 
-    /** When the last pass ended that had time for all alerts. */
+    /** When the last pass ended that had time and heap for all alerts. */
     private Instant caughtUpAt;
 
     private Instant deletedAt = Instant.MIN;
+    private boolean lackedHeap;
 
     /** @param cutUntil up to when its readings were looked for; null if they were not */
     private record Examined(long revision, boolean paged, Instant cutUntil) {}
 
-    /** @param pages whether a receiver reaches a person on call, or keeps incidents */
-    ExcerptKeeper(LocalRecording recording, Store store, Predicate<String> pages, MeterRegistry registry) {
+    /**
+     * @param pages whether a receiver reaches a person on call, or keeps incidents
+     * @param crowded whether the heap is too full to read the recording, which a later pass then does
+     */
+    ExcerptKeeper(
+            LocalRecording recording,
+            Store store,
+            Predicate<String> pages,
+            BooleanSupplier crowded,
+            MeterRegistry registry) {
         this.recording = recording;
         this.store = store;
         this.pages = pages;
+        this.crowded = crowded;
         this.registry = registry;
     }
 
@@ -100,6 +111,7 @@ final class ExcerptKeeper {
         Instant oldest = (caughtUpAt == null || caughtUpAt.isBefore(reach) ? reach : caughtUpAt).minus(LATEST_PAGE);
         List<Alert> alerts = alertsSince(oldest);
         Map<String, Examined> still = new HashMap<>();
+        lackedHeap = false;
         for (Alert alert : alerts) {
             Examined before = examined.get(alert.id());
             boolean isRecorded =
@@ -113,7 +125,7 @@ final class ExcerptKeeper {
             }
         }
         examined = still;
-        caughtUpAt = timeIsUp.getAsBoolean() ? caughtUpAt : now;
+        caughtUpAt = timeIsUp.getAsBoolean() || lackedHeap ? caughtUpAt : now;
     }
 
     private List<Alert> alertsSince(Instant oldest) {
@@ -143,10 +155,17 @@ final class ExcerptKeeper {
                 : cutUntil == null && reach.isAfter(now.minus(SHORT_RECORDING));
         if (paged && due) {
             Instant until = end.isBefore(now) ? end : now;
-            boolean done = recording.kept().reaches(alert.id(), until) || keep(alert.id(), until, stopping);
+            boolean done = recording.kept().reaches(alert.id(), until)
+                    || !lacksHeap() && keep(alert.id(), until, () -> stopping.getAsBoolean() || lacksHeap());
             cutUntil = done ? until : cutUntil;
         }
         return new Examined(alert.revision(), paged, cutUntil);
+    }
+
+    /** Once true, it stays so until the next pass, so that an excerpt which it has cut short is not kept. */
+    private boolean lacksHeap() {
+        lackedHeap = lackedHeap || crowded.getAsBoolean();
+        return lackedHeap;
     }
 
     private boolean isPage(Notification one) {
@@ -164,8 +183,9 @@ final class ExcerptKeeper {
         Instant from = life.alert().since().minus(Replays.USUAL_LEAD);
         Excerpt excerpt =
                 behind(recording, life, from, until, () -> stopping.getAsBoolean() || System.nanoTime() - end >= 0);
-        if (stopping.getAsBoolean() || excerpt.isEmpty()) {
-            return excerpt.isEmpty();
+        boolean stopped = stopping.getAsBoolean();
+        if (stopped || excerpt.isEmpty()) {
+            return !stopped;
         }
         try {
             int deleted = recording.kept().keep(id, excerpt);

@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
@@ -68,6 +69,7 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
 
     private final LocalRecording recording;
     private final Member member;
+    private final BooleanSupplier crowded;
     private final Port<Replays> port;
     private final MeterRegistry registry;
     private final HeapNearlyFull heap = new HeapNearlyFull();
@@ -93,10 +95,20 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
             Consumer<String> problem,
             TimerClock clock) {}
 
-    /** Once deployed, it serves the port. */
-    public ReplayVerticle(LocalRecording recording, Member member, Port<Replays> port, MeterRegistry registry) {
+    /**
+     * Once deployed, it serves the port.
+     *
+     * @param crowded whether series fill the heap; reading the recording needs room for the names and labels of all of them
+     */
+    public ReplayVerticle(
+            LocalRecording recording,
+            Member member,
+            BooleanSupplier crowded,
+            Port<Replays> port,
+            MeterRegistry registry) {
         this.recording = recording;
         this.member = member;
+        this.crowded = crowded;
         this.port = port;
         this.registry = registry;
     }
@@ -121,7 +133,7 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
     }
 
     private void startKeeper() {
-        ExcerptKeeper keeper = new ExcerptKeeper(recording, member.store, member.pages, registry);
+        ExcerptKeeper keeper = new ExcerptKeeper(recording, member.store, member.pages, crowded, registry);
         WorkerExecutor worker = vertx.createSharedWorkerExecutor("excerpt-keeper", 1, 2, TimeUnit.MINUTES);
         member.clock.every(ExcerptKeeper.EVERY, () -> {
             if (!keeping) {
@@ -431,7 +443,10 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
 
     private Future<Object> metricsHere(MetricCutter.Request request) {
         long began = System.nanoTime();
-        DoubleSupplier timeUsed = () -> stopping ? 1 : (System.nanoTime() - began) / (double) CUT_LIMIT.toNanos();
+        DoubleSupplier timeUsed = () -> {
+            checkHeap();
+            return stopping ? 1 : (System.nanoTime() - began) / (double) CUT_LIMIT.toNanos();
+        };
         return thread.submit(checkTime -> MetricCutter.cut(recording, request, ExcerptCutter.maxReadings(), timeUsed)
                 .json());
     }
@@ -454,8 +469,10 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
                     .map(one -> new Request(stored(one.alertId), one.from, one.to))
                     .toList();
             JsonObject excerpts = new JsonObject();
-            Map<String, Excerpt> found =
-                    ExcerptKeeper.behind(recording, requests, () -> stopping || System.nanoTime() - end >= 0);
+            Map<String, Excerpt> found = ExcerptKeeper.behind(recording, requests, () -> {
+                checkHeap();
+                return stopping || System.nanoTime() - end >= 0;
+            });
             long size = 0;
             for (String id : found.keySet()) {
                 if (size < MAX_BYTES_OF_SEVERAL) {
@@ -466,6 +483,14 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
             }
             return wanted.size() > 1 ? excerpts : excerpts.getBinary(wanted.getFirst().alertId);
         });
+    }
+
+    /** Is called after each frame that is read from the recording. */
+    private void checkHeap() {
+        if (crowded.getAsBoolean()) {
+            throw Refusals.of(
+                    Failure.BUSY, "the heap is too full to read the recording; try again later, or raise -Xmx");
+        }
     }
 
     private record Wanted(String alertId, Instant from, Instant to) {}

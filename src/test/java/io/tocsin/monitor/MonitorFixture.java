@@ -69,7 +69,7 @@ public final class MonitorFixture implements AutoCloseable {
         this(rules, new SeriesLimit(maxSeries));
     }
 
-    MonitorFixture(RuleSet rules, SeriesLimit limit) {
+    public MonitorFixture(RuleSet rules, SeriesLimit limit) {
         this(
                 rules,
                 new Simulated(),

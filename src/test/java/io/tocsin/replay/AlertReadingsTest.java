@@ -38,6 +38,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The readings behind an alert are cut out of the recording, kept if it paged, and replayed. */
 @Slow
@@ -147,7 +149,7 @@ class AlertReadingsTest {
     }
 
     private void keep(LocalRecording member, Store history, Instant now) throws IOException {
-        new ExcerptKeeper(member, history, receiver -> false, registry).pass(now, () -> false);
+        new ExcerptKeeper(member, history, receiver -> false, () -> false, registry).pass(now, () -> false);
     }
 
     private static void deleteRecording(LocalRecording member, Instant before) throws IOException {
@@ -181,11 +183,30 @@ class AlertReadingsTest {
         assertThat(member.kept().ids()).isEmpty();
     }
 
+    /** @param fullAt the only look at the heap that finds it full: the first comes before the recording is read */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 5})
+    void readingsAreKeptWholeOnceAFullHeapHasRoomAgain(int fullAt) throws IOException {
+        LocalRecording member = member("one");
+        record(member, 0, 180, AlertReadingsTest::loads);
+        AtomicInteger looks = new AtomicInteger();
+        ExcerptKeeper keeper =
+                new ExcerptKeeper(member, store, _ -> false, () -> looks.incrementAndGet() == fullAt, registry);
+        Instant daysLater = minute(180).plus(Duration.ofDays(2));
+
+        keeper.pass(daysLater, () -> false);
+        assertThat(member.kept().ids()).isEmpty();
+
+        keeper.pass(daysLater.plus(ExcerptKeeper.EVERY), () -> false);
+        deleteRecording(member, minute(999));
+        assertThat(behind(member, life("n1")).gaps()).isEmpty();
+    }
+
     @Test
     void readingsThatAreDeletedBeforeTheirTurnAreCountedOnce() throws IOException {
         LocalRecording member = member("one");
         record(member, -200, 80, AlertReadingsTest::loads);
-        ExcerptKeeper keeper = new ExcerptKeeper(member, store, receiver -> false, registry);
+        ExcerptKeeper keeper = new ExcerptKeeper(member, store, receiver -> false, () -> false, registry);
         keeper.pass(minute(80), () -> false);
         record(member, 80, 240, AlertReadingsTest::loads);
         deleteRecording(member, minute(200));

@@ -90,6 +90,11 @@ public final class SeriesCapacity {
         return evaluated;
     }
 
+    /** Whether the heap is nearly full, and has no room for work that holds something of each series, such as reading the recording. */
+    public boolean isCrowded() {
+        return heap.getAsBoolean() && !evaluated.hasRoomToList();
+    }
+
     /** For what collectors remember, which has the same room. */
     public HeapBudget forCollectors() {
         return budget;

@@ -4,6 +4,7 @@ import io.tocsin.bus.Failure;
 import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.Limit;
+import io.tocsin.model.Reading;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.PresentState;
@@ -50,9 +51,15 @@ public final class NewestReadingsService {
         if (places.availablePermits() == 0) {
             return Refusals.failed(Failure.BUSY, "too many requests for readings are waiting; try again in a second");
         }
-        SelectionFilter filter = new SelectionFilter(ReadingSelection.of(query.getJsonObject("selection")));
-        SlidingExcerpt newest = new SlidingExcerpt(monitor.cluster(), filter, query.getLong("limit"));
-        RecordingEntry state = state(monitor, silences, now);
+        ReadingSelection selection = ReadingSelection.of(query.getJsonObject("selection"));
+        SelectionFilter filter = new SelectionFilter(selection);
+        // a full heap has room for a tenth of the usual excerpt
+        long most =
+                query.getLong("limit") / (monitor.settings().session().limit().hasRoomToList() ? 1 : 10);
+        SlidingExcerpt newest = new SlidingExcerpt(monitor.cluster(), filter, most);
+        // with one more than fit, the excerpt says that it lacks series
+        List<Reading> readings = monitor.session().series().listReadings(selection::hasMetric, most + 1);
+        RecordingEntry state = state(monitor, readings, silences, now);
         RecordingHeader header = header(monitor.settings(), now);
         places.acquireUninterruptibly();
         return thread.<Object>executeBlocking(
@@ -66,10 +73,11 @@ public final class NewestReadingsService {
                 .onComplete(any -> places.release());
     }
 
-    private static RecordingEntry state(ClusterMonitor monitor, SilenceIndex silences, Instant now) {
+    private static RecordingEntry state(
+            ClusterMonitor monitor, List<Reading> readings, SilenceIndex silences, Instant now) {
         RecordedSettings settings = new RecordedSettings(
                 "", Map.of(), silences, monitor.recipients(), OutputSettingsJson.write(monitor.outputs()));
-        ResumePoint readings = monitor.saved().resumePoint(monitor.startedAt(), true, true);
+        ResumePoint resume = monitor.saved().resumePoint(monitor.startedAt(), true, readings);
         return new RecordingEntry.Opened(
                 0,
                 now,
@@ -78,7 +86,7 @@ public final class NewestReadingsService {
                 PresentState.snapshot(monitor).withReadings(List.of()),
                 true,
                 Map.of(),
-                new RecordingEntry.Detail(settings, Map.of(), readings, true));
+                new RecordingEntry.Detail(settings, Map.of(), resume, true));
     }
 
     private static RecordingHeader header(MonitorSettings settings, Instant now) {

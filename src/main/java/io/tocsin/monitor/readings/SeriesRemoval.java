@@ -183,7 +183,9 @@ public final class SeriesRemoval {
     private void forgetSeries(String name, Predicate<Reading> which, String because) {
         if (name == null) {
             session.removal()
-                    .forget(session.view().readings().stream()
+                    .forget(session.view()
+                            .lookup()
+                            .since(0, null, null)
                             .filter(reading -> reading.node() == null && which.test(reading))
                             .map(Reading::key)
                             .collect(Collectors.toSet()));

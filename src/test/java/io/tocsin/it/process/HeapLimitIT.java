@@ -84,9 +84,24 @@ class HeapLimitIT {
             }
             assertThat(refusals.get(REFUSALS / 2)).isLessThan(Duration.ofSeconds(2));
             if (megabytes == SMALLEST) {
+                questionsAboutAllSeriesAreAnsweredOrRefused();
                 existingSeriesGoOnIntoTheNextRecordingFile();
             }
         }
+    }
+
+    /** The page of the rules and each edit ask for the inputs, and {@code try} asks for the excerpts. */
+    private void questionsAboutAllSeriesAreAnsweredOrRefused() {
+        HttpCaller http = appliance.http();
+        assertThat(http.get("/api/v1/rules?inputs=true").json().getJsonObject("input_search"))
+                .isNotNull();
+        HttpCaller.Answer newest = http.get("/api/v1/clusters/default/excerpt?metric=requests_1");
+        assertThat(newest.status()).as(newest.body()).isEqualTo(200);
+        HttpCaller.Answer recorded = http.get("/api/v1/clusters/default/excerpt?metric=requests_1&since=1h");
+        if (recorded.status() != 200) {
+            assertThat(recorded.body()).contains("the heap is too full to read the recording");
+        }
+        assertThat(send(i -> "known-" + i).status()).isEqualTo(204);
     }
 
     /** A file begins with the newest readings, for which the full heap has no room. */

@@ -5,10 +5,12 @@ import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.sources.HeapBudget;
 import io.tocsin.store.ClusterSnapshot;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -16,6 +18,8 @@ import io.vertx.junit5.VertxExtension;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +85,36 @@ class RuleInputServiceTest {
                             .getMap())
                     .containsEntry("seen", seen)
                     .containsEntry("hint", hint);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Metric(name == "orders", value > 5) | true  | 300 |
+            Metric(name == "queues", value > 5) | false | 0   | did you mean queue?
+            Source(node == "n2", silent)        | true  | 1   |
+            """)
+    void heapWithoutRoomToListAllSeriesStillFindsInputsAndSimilarNames(
+            String pattern, boolean seen, int leastSeries, String hint, Vertx vertx) throws Exception {
+        AtomicBoolean memoryLow = new AtomicBoolean();
+        SeriesLimit limit = new SeriesLimit(10_000, new HeapBudget(8 << 20, 0, memoryLow::get));
+        try (RuleSet rules = MonitorFixture.rules("""
+                        rule "grows" when $w : %s
+                        then insertLogical(Finding.of("grows", $w).warning("m")); end
+                        """.formatted(pattern));
+                MonitorFixture fixture = new MonitorFixture(rules, limit)) {
+            for (int i = 0; i < 300; i++) {
+                Map<String, String> labels = Map.of("shop", "s" + i);
+                fixture.put(
+                        1, new Metric(new Head("default", "n1", at(1), at(1), labels, null, true, null), "orders", 1));
+                fixture.put(
+                        1, new Metric(new Head("default", "n2", at(1), at(1), labels, null, true, null), "queue", 1));
+            }
+            memoryLow.set(true);
+
+            JsonObject input = input(ask(new RuleInputService(vertx, START), fixture.monitor(), rules));
+            assertThat(input.getMap()).containsEntry("seen", seen).containsEntry("hint", hint);
+            assertThat(input.getInteger("series")).isGreaterThanOrEqualTo(leastSeries);
         }
     }
 
